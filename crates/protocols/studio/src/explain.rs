@@ -29,7 +29,7 @@ use faultline_runtime::Lab;
 use draft::{Draft, Extent};
 pub use hindsight::{cause_of, in_hindsight};
 use names::Names;
-pub use words::called;
+pub use words::part_name;
 
 use crate::Studio;
 use crate::diagnosis::{

@@ -202,7 +202,7 @@ impl Plan {
     }
 
     /// A machine's name as it appears within a sentence.
-    pub(crate) fn called(&self, node: NodeId) -> String {
+    pub(crate) fn name_in_sentence(&self, node: NodeId) -> String {
         let part = self.part_of(node);
         crate::explain::words::machine(&self.design, part, self.parts[part].index_of(node))
     }

@@ -1,5 +1,5 @@
-//! The faults of a brief in words. The text is generated from the brief's terms, so it cannot
-//! differ from what the test does.
+//! Describes a brief's faults in sentences. The text is generated from the brief's terms, so it
+//! cannot differ from what the test does.
 
 use faultline_design::Kind;
 use faultline_runtime::text::{grouped, listed};
@@ -7,7 +7,7 @@ use faultline_sim::Span;
 
 use crate::Brief;
 use crate::cost::autoscales;
-use crate::rules::called;
+use crate::rules::part_name;
 use crate::selector::{Parts, Selector};
 use crate::terms::{Event, Extent, Harm, Threat};
 
@@ -42,12 +42,15 @@ impl Harm {
         }
     }
 
-    /// The words that follow the verb. `ending` makes a second verb agree with it.
-    fn aftermath(self, lasts: Option<Span>, ending: &str) -> String {
+    /// The phrase that follows the verb, which says how long the fault lasts. `verb_suffix` makes a
+    /// second verb agree with the subject.
+    fn duration_phrase(self, lasts: Option<Span>, verb_suffix: &str) -> String {
         match (self, lasts.map(|lasts| seconds(lasts.0))) {
-            (Self::Crash | Self::Wipe, Some(time)) => format!(" and restart{ending} {time} later"),
-            (Self::Crash, None) => format!(" and stay{ending} down"),
-            (Self::Wipe, None) => format!(" and restart{ending} at once"),
+            (Self::Crash | Self::Wipe, Some(time)) => {
+                format!(" and restart{verb_suffix} {time} later")
+            }
+            (Self::Crash, None) => format!(" and stay{verb_suffix} down"),
+            (Self::Wipe, None) => format!(" and restart{verb_suffix} at once"),
             (Self::LoseZone, Some(time)) => format!(" and come back with empty disks {time} later"),
             (Self::LoseZone, None) => " for good, with its disks".to_owned(),
             (Self::Slow(_) | Self::LoseReplies, None) => " for the rest of the run".to_owned(),
@@ -82,16 +85,16 @@ impl Brief {
                 )
             });
         }
-        let alike = terms.faults.chunk_by(|a, b| {
+        let groups = terms.faults.chunk_by(|a, b| {
             (&a.parts, a.between, a.harm.extent()) == (&b.parts, b.between, b.harm.extent())
         });
-        sentences.extend(alike.clone().map(|threats| self.threats(threats)));
+        sentences.extend(groups.clone().map(|threats| self.threats(threats)));
         let has_events = terms.all_events().next().is_some();
         let are_machines = terms
             .faults
             .iter()
             .all(|threat| threat.harm.extent() == Extent::Machine);
-        let remark = match alike.count() {
+        let remark = match groups.count() {
             0 if !has_events => Some("No machine fails in this brief."),
             1.. if terms.two_faults && are_machines => {
                 Some("Two machines may fail in the same run.")
@@ -115,11 +118,11 @@ impl Brief {
 
     fn event(&self, event: &Event) -> String {
         let verb = event.harm.verb().present;
-        let rest = event.harm.aftermath(event.lasts, "s");
+        let rest = event.harm.duration_phrase(event.lasts, "s");
         format!(
             "{}, {} {verb}{rest}",
             seconds(event.at.0),
-            self.struck_by(event)
+            self.event_subject(event)
         )
     }
 
@@ -131,37 +134,45 @@ impl Brief {
             between: (from, to),
             ..
         } = &threats[0];
-        let when = if from == to {
+        let timing = if from == to {
             format!("At {}", seconds(from.0))
         } else {
             format!("Between {} and {}", seconds(from.0), seconds(to.0))
         };
-        let fate = |threat: &Threat| {
-            threat.harm.verb().infinitive + &threat.harm.aftermath(threat.lasts, "")
+        let describe_effect = |threat: &Threat| {
+            threat.harm.verb().infinitive + &threat.harm.duration_phrase(threat.lasts, "")
         };
-        let fates: Vec<_> = threats.iter().map(fate).collect();
-        let who = match harm.extent() {
+        let effects: Vec<_> = threats.iter().map(describe_effect).collect();
+        let subject = match harm.extent() {
             Extent::Machine => format!("any one {}", self.machines(parts, "or")),
             Extent::Zone => "any one zone".to_owned(),
-            Extent::Part | Extent::Connection => self.wholes(parts, "any one", "or"),
+            Extent::Part | Extent::Connection => self.whole_parts_phrase(parts, "any one", "or"),
         };
-        format!("{when}, {who} may {}.", fates.join(", or "))
+        format!("{timing}, {subject} may {}.", effects.join(", or "))
     }
 
     /// The subject of an event's verb.
-    pub(crate) fn struck_by(&self, event: &Event) -> String {
+    pub(crate) fn event_subject(&self, event: &Event) -> String {
         match event.harm.extent() {
             Extent::Machine => format!("every {}", self.machines(&event.parts, "and")),
             Extent::Part if event.parts.len() > 1 => {
-                format!("each of {}", self.wholes(&event.parts, "every", "and"))
+                format!(
+                    "each of {}",
+                    self.whole_parts_phrase(&event.parts, "every", "and")
+                )
             }
-            _ => self.wholes(&event.parts, "every", "and"),
+            _ => self.whole_parts_phrase(&event.parts, "every", "and"),
         }
     }
 
     /// A phrase for the whole parts that some selectors name, or for the responses on their
     /// connections.
-    fn wholes(&self, selectors: &[String], quantifier: &str, conjunction: &str) -> String {
+    fn whole_parts_phrase(
+        &self,
+        selectors: &[String],
+        quantifier: &str,
+        conjunction: &str,
+    ) -> String {
         if selectors.is_empty() {
             return "the whole site".to_owned();
         }
@@ -170,7 +181,7 @@ impl Brief {
             Parts::Of(Kind::Clients) => format!("{quantifier} group of clients"),
             Parts::Of(kind) => format!("{quantifier} {}", kind.noun()),
             Parts::New(kind) => format!("{quantifier} new {}", kind.noun()),
-            Parts::Starter(part) => called(&self.starter().parts[part]),
+            Parts::Starter(part) => part_name(&self.starter().parts[part]),
         };
         let names = selectors.iter().filter_map(|text| {
             Some(match Selector::parse(text, self.starter())? {
@@ -201,7 +212,9 @@ impl Brief {
             Parts::Any => "machine".to_owned(),
             Parts::Of(kind) => noun(kind).to_owned(),
             Parts::New(kind) => format!("new {}", noun(kind)),
-            Parts::Starter(part) => format!("machine of {}", called(&self.starter().parts[part])),
+            Parts::Starter(part) => {
+                format!("machine of {}", part_name(&self.starter().parts[part]))
+            }
         });
         listed(nouns, conjunction)
     }

@@ -1,9 +1,9 @@
-//! The fault search: which machines to strike, and when.
+//! Plans the faults of a brief's test: which machines fail, and when.
 //!
 //! A design's runs are too long to search at random, and extra machines would make a random search
-//! less likely to hit a weak spot. So every part is struck in each of its roles, and machines that
-//! are alike count as one. Zones are never alike, so each is struck in turn. Where it can, a fault
-//! waits until its machine is in the middle of a write, which the code calls an *ambush*.
+//! less likely to hit a weak spot. So a fault (a *strike*) is injected into every part in each of
+//! its roles, and machines with the same role count as one. Zones are never equivalent, so each
+//! gets a fault in turn. Where it can, a fault waits until its machine is in the middle of a write.
 
 use faultline_design::{Design, Kind};
 use faultline_runtime::Lab;
@@ -20,9 +20,9 @@ use crate::trial::{Strike, Trial};
 use crate::victim::Victim;
 
 /// How long a fault waits for a write to interrupt.
-const AMBUSH: Span = Span::from_secs(1);
+const WRITE_WAIT_MAX: Span = Span::from_secs(1);
 /// How long after a shard joins to strike, so that keys are still on their way to it.
-pub(crate) const MID_MOVE: Span = Span::from_millis(20);
+pub(crate) const MID_MIGRATION_DELAY: Span = Span::from_millis(20);
 /// How many extra seeds are tried for a run that only just passed: first without a fault, then with
 /// one.
 const MORE_SEEDS: usize = 5;
@@ -33,7 +33,7 @@ const MORE_SEEDS_WITH_FAULTS: usize = 2;
 #[derive(PartialEq)]
 pub(crate) struct Case {
     pub plain: Trial,
-    aims: Vec<(Target, Moment)>,
+    planned_strikes: Vec<(Target, Moment)>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -60,9 +60,13 @@ enum Moment {
 
 /// The seeds of every test, beginning with the lesson's own.
 fn seeds(brief: &Brief) -> Vec<u64> {
-    let own = brief.goal().start.seed;
-    let others = brief.terms().seeds.iter().filter(|seed| **seed != own);
-    [own].into_iter().chain(others.copied()).collect()
+    let lesson_seed = brief.goal().start.seed;
+    let others = brief
+        .terms()
+        .seeds
+        .iter()
+        .filter(|seed| **seed != lesson_seed);
+    [lesson_seed].into_iter().chain(others.copied()).collect()
 }
 
 /// Every run of a design's test, the simplest first, so that the first failure is already small.
@@ -75,10 +79,10 @@ pub(crate) fn cases(brief: &Brief, design: &Design) -> Vec<Case> {
             .chain((0..terms.scenarios.len()).map(Some))
     };
     let mut cases = Vec::new();
-    let mut add = |round: usize, aims: &[(Target, Moment)]| {
+    let mut add = |round: usize, planned_strikes: &[(Target, Moment)]| {
         cases.extend(scenarios().map(|scenario| Case {
             plain: Trial::plain(scenario, seeds[round % seeds.len()]),
-            aims: aims.to_vec(),
+            planned_strikes: planned_strikes.to_vec(),
         }));
     };
     for round in 0..seeds.len() {
@@ -128,14 +132,14 @@ pub(crate) fn roles(design: &Design, part: usize) -> usize {
     1 + usize::from(design.parts[part].kind == Kind::Database)
 }
 
-/// The targets of every threat, with up to `alike` machines of a part in the same role.
-fn targets(brief: &Brief, design: &Design, alike: usize) -> Vec<Target> {
+/// The targets of every threat, with up to `per_role` machines of a part in the same role.
+fn targets(brief: &Brief, design: &Design, per_role: usize) -> Vec<Target> {
     let mut targets = Vec::new();
     for (threat, Threat { harm, parts, .. }) in brief.terms().faults.iter().enumerate() {
         for victim in brief.rules().victims(*harm, parts, design) {
             let count = match (harm.extent(), victim) {
                 (Extent::Machine, Victim::Part(part)) => {
-                    (roles(design, part) + alike - 1).min(design.parts[part].machines() as usize)
+                    (roles(design, part) + per_role - 1).min(design.parts[part].machines() as usize)
                 }
                 _ => 1,
             };
@@ -152,20 +156,20 @@ fn targets(brief: &Brief, design: &Design, alike: usize) -> Vec<Target> {
 impl Case {
     /// Whether both strike the same machines in the same scenario.
     pub fn is_like(&self, other: &Self) -> bool {
-        let target = |aim: &(Target, Moment)| aim.0;
+        let target = |planned: &(Target, Moment)| planned.0;
         self.plain.scenario == other.plain.scenario
             && self
-                .aims
+                .planned_strikes
                 .iter()
                 .map(target)
-                .eq(other.aims.iter().map(target))
+                .eq(other.planned_strikes.iter().map(target))
     }
 
     /// More runs like this one, which was a close call: with further seeds and, for each seed, with
     /// the fault at both edges of its window and at another moment within it.
     pub fn variations(&self, brief: &Brief) -> Vec<Self> {
         let mut seeds = seeds(brief);
-        let more = if self.aims.is_empty() {
+        let more = if self.planned_strikes.is_empty() {
             MORE_SEEDS
         } else {
             MORE_SEEDS_WITH_FAULTS
@@ -177,12 +181,12 @@ impl Case {
         seeds.extend(unused);
         let mut cases = Vec::new();
         for (round, seed) in (1_u64..).zip(&seeds) {
-            let case = |aims| Self {
+            let case = |planned_strikes| Self {
                 plain: Trial::plain(self.plain.scenario, *seed),
-                aims,
+                planned_strikes,
             };
             cases.push(case(Vec::new()));
-            let Some((&(first, _), others)) = self.aims.split_first() else {
+            let Some((&(first, _), others)) = self.planned_strikes.split_first() else {
                 continue;
             };
             let within = Moment::Exactly(100 * round / (seeds.len() as u64 + 1));
@@ -193,20 +197,22 @@ impl Case {
         cases
     }
 
-    /// Chooses machines and times by looking back over the plain run, which has ended.
-    pub fn aimed(&self, brief: &Brief, plain: &Lab) -> Trial {
+    /// Chooses the machine and the time of each strike by looking back over the plain run, which
+    /// has ended.
+    pub fn choose_strikes(&self, brief: &Brief, plain: &Lab) -> Trial {
         let strike = |&(target, moment): &(Target, Moment)| {
             let threat = brief.terms().faults[target.threat].clone();
             let mut lab = plain.untraced();
-            lab.seek(moment.within(threat.between, plain), u64::MAX);
+            lab.seek(moment.time_within(threat.between, plain), u64::MAX);
             let victim = target.victim;
             let latest = threat.between.1;
             let waits = !matches!(moment, Moment::Exactly(_));
             let (at, subject, role) = match (threat.harm.extent(), victim) {
                 (Extent::Machine, Victim::Part(part)) => {
-                    let (machines, role) = target.machines(part, &lab, self.aims.len() == 1);
+                    let (machines, role) =
+                        target.machines(part, &lab, self.planned_strikes.len() == 1);
                     let (at, machine) = if waits {
-                        ambush(&mut lab, &machines, latest)
+                        next_write_in_progress(&mut lab, &machines, latest)
                     } else {
                         (lab.now(), &machines[0])
                     };
@@ -215,8 +221,10 @@ impl Case {
                 _ => {
                     let design = plain.scene::<Studio>().system.design();
                     let at = if waits {
-                        ambush_queue(&lab, victim, &threat, plain.now())
-                            .unwrap_or_else(|| ambush_whole(&mut lab, design, victim, &threat))
+                        next_queued_write_at_risk(&lab, victim, &threat, plain.now())
+                            .unwrap_or_else(|| {
+                                next_vulnerable_instant(&mut lab, design, victim, &threat)
+                            })
                     } else {
                         lab.now()
                     };
@@ -231,7 +239,7 @@ impl Case {
                 at,
             }
         };
-        let mut strikes: Vec<_> = self.aims.iter().map(strike).collect();
+        let mut strikes: Vec<_> = self.planned_strikes.iter().map(strike).collect();
         strikes.sort_by_key(|strike| strike.at);
         Trial {
             strikes,
@@ -273,10 +281,10 @@ impl Target {
 }
 
 impl Moment {
-    fn within(self, (from, to): (Time, Time), plain: &Lab) -> Time {
+    fn time_within(self, (from, to): (Time, Time), plain: &Lab) -> Time {
         // Keep the busy moment far enough from the window's end that the fault can wait for a write
         // to interrupt.
-        let late = Time(to.0.saturating_sub(AMBUSH.0 / 2)).max(from);
+        let late = Time(to.0.saturating_sub(WRITE_WAIT_MAX.0 / 2)).max(from);
         let run = plain.scene::<Studio>();
         let moving = || {
             let design = run.system.design();
@@ -285,7 +293,7 @@ impl Moment {
                 .map(|part| design.parts[part].settings.span("joins_at"));
             let times = joins
                 .filter(|after| *after > Span::ZERO)
-                .map(|after| Time::ZERO + after + MID_MOVE);
+                .map(|after| Time::ZERO + after + MID_MIGRATION_DELAY);
             times.filter(|at| (from..=to).contains(at)).min()
         };
         let busiest = || {
@@ -309,14 +317,14 @@ impl Moment {
 
 /// The next instant at which a machine is in the middle of a payment, or else of a write. A fault
 /// there falls within the gap between storing and copying, or replying, however narrow that is.
-fn ambush<'a>(
+fn next_write_in_progress<'a>(
     lab: &mut Lab,
     machines: &'a [MachineStatus],
     latest: Time,
 ) -> (Time, &'a MachineStatus) {
     let start = lab.now();
     let mut write = None;
-    let end = latest.min(start + AMBUSH);
+    let end = latest.min(start + WRITE_WAIT_MAX);
     while lab.next_time().is_some_and(|next| next <= end) && lab.step() {
         for machine in machines {
             match write_in_progress(lab, machine.node) {
@@ -330,7 +338,12 @@ fn ambush<'a>(
 }
 
 /// The next instant at which losing a zone that has a queue would lose a confirmed write.
-fn ambush_queue(lab: &Lab, victim: Victim, threat: &Threat, run_end: Time) -> Option<Time> {
+fn next_queued_write_at_risk(
+    lab: &Lab,
+    victim: Victim,
+    threat: &Threat,
+    run_end: Time,
+) -> Option<Time> {
     let (Harm::LoseZone, Victim::Zone(zone)) = (threat.harm, victim) else {
         return None;
     };
@@ -340,13 +353,18 @@ fn ambush_queue(lab: &Lab, victim: Victim, threat: &Threat, run_end: Time) -> Op
         .machines(studio.design())
         .into_iter();
     machines.find(|node| studio.design().parts[studio.part_of(*node)].kind == Kind::Queue)?;
-    let end = threat.between.1.min(lab.now() + AMBUSH);
+    let end = threat.between.1.min(lab.now() + WRITE_WAIT_MAX);
     exposed_moment(lab, zone, lab.now()..=end, run_end.since(end))
 }
 
 /// The next instant at which a connection carries the response to a write, or a database among
 /// the victim's machines has a write at risk.
-fn ambush_whole(lab: &mut Lab, design: &Design, victim: Victim, threat: &Threat) -> Time {
+fn next_vulnerable_instant(
+    lab: &mut Lab,
+    design: &Design,
+    victim: Victim,
+    threat: &Threat,
+) -> Time {
     let start = lab.now();
     let studio = &lab.scene::<Studio>().system;
     let nodes = victim.target(design).machines(design).into_iter();
@@ -362,7 +380,7 @@ fn ambush_whole(lab: &mut Lab, design: &Design, victim: Victim, threat: &Threat)
             .iter()
             .any(|(node, _)| write_in_progress(lab, *node).is_some()),
     };
-    let end = threat.between.1.min(start + AMBUSH);
+    let end = threat.between.1.min(start + WRITE_WAIT_MAX);
     while lab.next_time().is_some_and(|next| next <= end) && lab.step() {
         if is_vulnerable(lab) {
             return lab.now();

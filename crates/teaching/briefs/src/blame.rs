@@ -20,10 +20,10 @@ use crate::trial::Trial;
 /// The cause of a failure.
 pub(crate) struct Blame {
     /// A clause in the past tense.
-    pub story: String,
-    /// Whether `story` already has too many clauses for anything to be added to its sentence.
+    pub explanation: String,
+    /// Whether `explanation` already has too many clauses for anything to be added to its sentence.
     pub stands_alone: bool,
-    /// When the trouble began.
+    /// When the problem began.
     pub began: Time,
     /// When the failure is clearly visible in the run.
     pub moment: Time,
@@ -55,7 +55,7 @@ pub(crate) enum Concern {
 impl Concern {
     /// The concerns of a condition, going by the metrics that it reads.
     pub fn all_in(condition: &Expr) -> Vec<Self> {
-        let of = |path: &Vec<String>| {
+        let concern_of = |path: &Vec<String>| {
             Some(match path.last()?.trim_start_matches("recent_") {
                 _ if ["parts", "machines", "setting", "param"].contains(&&*path[0]) => return None,
                 "lost_writes" => Self::Loss,
@@ -84,7 +84,10 @@ impl Concern {
                 _ => return None,
             })
         };
-        metrics_in(condition).iter().filter_map(of).collect()
+        metrics_in(condition)
+            .iter()
+            .filter_map(concern_of)
+            .collect()
     }
 }
 
@@ -123,30 +126,30 @@ pub(crate) fn blame(brief: &Brief, trial: &Trial, lab: &Lab, condition: &Expr) -
                 .victims(event.harm, &event.parts, design)
                 .is_empty()
         });
-        faults.extend(events.map(|event| (event.at, brief.struck_by(event), event.harm)));
+        faults.extend(events.map(|event| (event.at, brief.event_subject(event), event.harm)));
     }
     faults.retain(|(at, ..)| *at < found.moment || !trial.strikes.is_empty());
     if !faults.is_empty() {
         let clauses = faults
             .iter()
             .map(|(at, who, harm)| format!("{who} {} at {}", harm.verb().past, seconds(at.0)));
-        found.story = format!("after {}, {}", listed(clauses, "and"), found.story);
+        found.explanation = format!("after {}, {}", listed(clauses, "and"), found.explanation);
         found.began = faults
             .iter()
             .map(|(at, ..)| *at)
             .fold(found.began, Time::min);
     }
-    found.story = match trial.scenario(brief) {
-        Some(scenario) => format!("In a run where {}, {}", scenario.name, found.story),
-        None => capitalised(&found.story),
+    found.explanation = match trial.scenario(brief) {
+        Some(scenario) => format!("In a run where {}, {}", scenario.name, found.explanation),
+        None => capitalised(&found.explanation),
     };
     found
 }
 
 impl Blame {
-    fn at(moment: Time, story: String, part: Option<usize>) -> Self {
+    fn at(moment: Time, explanation: String, part: Option<usize>) -> Self {
         Self {
-            story,
+            explanation,
             stands_alone: false,
             began: moment,
             moment,

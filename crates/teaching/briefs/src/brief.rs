@@ -1,4 +1,4 @@
-//! A brief, ready to be played.
+//! A design brief with its terms decoded, from which tests of designs are started.
 
 use std::rc::Rc;
 
@@ -55,7 +55,7 @@ impl Brief {
         &self.goal
     }
 
-    /// Its terms.
+    /// The brief's terms.
     pub fn terms(&self) -> &Terms {
         &self.rules.terms
     }

@@ -9,14 +9,14 @@ use crate::report::dollars;
 
 /// The least that any run of a design can cost, in dollars a month.
 pub fn least_cost(design: &Design) -> u32 {
-    let least = |part: &Part| {
+    let min_cost = |part: &Part| {
         if part.autoscales() {
             part.settings.read::<u32>("min_instances") * part.machine_usd()
         } else {
             part.cost_usd()
         }
     };
-    design.parts.iter().map(least).sum()
+    design.parts.iter().map(min_cost).sum()
 }
 
 pub(crate) fn autoscales(design: &Design) -> bool {
@@ -28,19 +28,23 @@ impl Brief {
     pub fn budget(&self, design: &Design) -> Line {
         let cost = least_cost(design);
         if !autoscales(design) {
-            return self.bill(cost, Mark::Met);
+            return self.budget_line(cost, Mark::Met);
         }
-        let mut line = self.bill(cost, Mark::Open);
+        let mut line = self.budget_line(cost, Mark::Open);
         line.shows.insert_str(0, "\u{2265}\u{a0}");
         line
     }
 
-    /// The report's line for the budget. It gets the mark `within` if `cost` is within the budget,
+    /// The report's line for the budget. It gets the mark `mark_if_within` if `cost` is within the budget,
     /// and is missed otherwise.
-    pub(crate) fn bill(&self, cost: u32, within: Mark) -> Line {
+    pub(crate) fn budget_line(&self, cost: u32, mark_if_within: Mark) -> Line {
         let budget = self.terms().budget;
         let says = format!("It costs at most {} a month", dollars(budget));
-        let mark = if cost <= budget { within } else { Mark::Missed };
+        let mark = if cost <= budget {
+            mark_if_within
+        } else {
+            Mark::Missed
+        };
         Line::new(says, dollars(cost), mark)
     }
 

@@ -13,36 +13,36 @@ use faultline_studio::disruption::{Disruption, Target};
 use faultline_studio::message::RequestId;
 use faultline_studio::probe::{just_entrusted, lacks_copy, write_is_lost};
 
-/// How many stretches the window is cut into, so that the attempts cover a surge as well as the
+/// How many intervals the window is cut into, so that the attempts cover a surge as well as the
 /// quiet times.
-const STRETCHES: u64 = 16;
-const TRIES_PER_STRETCH: u32 = 16;
-/// How many events the copies made in one stretch may simulate in total, to see what becomes of
+const INTERVALS: u64 = 16;
+const TRIES_PER_INTERVAL: u32 = 16;
+/// How many events the copies made in one interval may simulate in total, to see what becomes of
 /// their writes.
-const EVENTS_PER_STRETCH: u64 = 50_000;
+const EVENTS_PER_INTERVAL: u64 = 50_000;
 
 /// The first instant, among a sample within `window`, at which losing `zone` would lose a confirmed
-/// write. Each write is followed for `aftermath`.
+/// write. Each write is followed for `follow_for`.
 pub(crate) fn exposed_moment(
     run: &Lab,
     zone: u32,
     window: RangeInclusive<Time>,
-    aftermath: Span,
+    follow_for: Span,
 ) -> Option<Time> {
     let design = run.scene::<Studio>().system.design();
     let machines = Target::Zone(zone).machines(design);
     let command = Disruption::LoseZone(zone).command(design);
     let start = *window.start();
     let length = window.end().since(*window.start());
-    let boundary = |stretch: u64| start + Span(length.0 * stretch / STRETCHES);
+    let boundary = |interval: u64| start + Span(length.0 * interval / INTERVALS);
     let mut lab = run.untraced();
-    for stretch in 0..STRETCHES {
-        lab.seek(boundary(stretch), u64::MAX);
-        let end = boundary(stretch + 1);
+    for interval in 0..INTERVALS {
+        lab.seek(boundary(interval), u64::MAX);
+        let end = boundary(interval + 1);
         let mut tries = 0;
         let mut events = 0;
-        while tries < TRIES_PER_STRETCH
-            && events < EVENTS_PER_STRETCH
+        while tries < TRIES_PER_INTERVAL
+            && events < EVENTS_PER_INTERVAL
             && lab.next_time().is_some_and(|next| next <= end)
             && lab.step()
         {
@@ -56,8 +56,8 @@ pub(crate) fn exposed_moment(
             events += follow(
                 &mut copy,
                 write,
-                lab.now() + aftermath,
-                EVENTS_PER_STRETCH - events,
+                lab.now() + follow_for,
+                EVENTS_PER_INTERVAL - events,
             );
             if write_is_lost(&copy, write) {
                 return Some(lab.now());

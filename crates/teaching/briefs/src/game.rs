@@ -10,9 +10,9 @@ use crate::{Brief, Report, Test, design_in};
 /// The prefix of a move whose remaining text is a design's file.
 const DESIGN_MOVE: &str = "design ";
 /// The events that are simulated in one call.
-const SLICE: u64 = 50_000;
+const EVENTS_PER_SLICE: u64 = 50_000;
 
-/// The script that hands in a design.
+/// The script that submits a design.
 pub fn script_of(design: &Design) -> Vec<String> {
     vec![format!("{DESIGN_MOVE}{}", design.to_toml())]
 }
@@ -33,14 +33,14 @@ pub fn game(goal: &Goal, session: &dyn GoalSession) -> Result<Box<dyn Game>, Str
     let brief = Brief::of(goal)?;
     let design = design_in(&session.edits())?;
     brief.rules().check(&design)?;
-    Ok(Box::new(Designing {
+    Ok(Box::new(BriefGame {
         brief,
         design,
         phase: Phase::Received,
     }))
 }
 
-struct Designing {
+struct BriefGame {
     brief: Brief,
     design: Design,
     phase: Phase,
@@ -55,7 +55,7 @@ enum Phase {
     Tested(Box<Report>),
 }
 
-impl Game for Designing {
+impl Game for BriefGame {
     fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
         let design = design_in(&session.edits())?;
         if design != self.design || matches!(self.phase, Phase::Received) {
@@ -65,7 +65,7 @@ impl Game for Designing {
             self.phase = Phase::Ready;
         }
         if let Phase::Testing(test) = &mut self.phase
-            && let Some(report) = test.advance(SLICE)
+            && let Some(report) = test.advance(EVENTS_PER_SLICE)
         {
             if let Some(replay) = &report.replay {
                 go_to(session, &replay.run)?;

@@ -1,31 +1,32 @@
-//! Promises that are kept or broken only narrowly: noticing them, and showing their figures.
+//! Detects close calls, in which a promise is kept only narrowly, and formats the figure of a
+//! promise that is near its limit.
 
 use faultline_goals::checklist::Item;
 use faultline_goals::expr::{Expr, Function, Value};
 use faultline_goals::scope::Scope;
 use faultline_runtime::text::grouped;
 
-/// A margin is thin below this share of its limit.
-const THIN: f64 = 0.1;
-/// The margin of a promise such as "95% on time" is thin if less than this share of its allowance
-/// (here 5%) is left.
-const THIN_ALLOWANCE: f64 = 0.25;
-/// A deadline is thin if a run would have missed it, had it been this many seconds earlier.
-const THIN_SECONDS: f64 = 0.5;
+/// A margin is a close call below this share of its limit.
+const CLOSE_SHARE_OF_LIMIT: f64 = 0.1;
+/// A promise such as "95% on time" is a close call if less than this share of its allowance (here
+/// 5%) is left.
+const CLOSE_SHARE_OF_ALLOWANCE: f64 = 0.25;
+/// A deadline is a close call if a run would have missed it, had it been this many seconds earlier.
+const CLOSE_DEADLINE_SECONDS: f64 = 0.5;
 /// Enough to show a nanosecond in a figure of seconds.
 const DECIMALS_MAX: usize = 9;
 
 /// Whether a condition holds so narrowly that a slightly different run might break it.
-pub(crate) fn is_thin(condition: &Expr, scope: &Scope) -> bool {
-    let hurried = rewritten(condition, &|expr| match expr {
+pub(crate) fn is_close_call(condition: &Expr, scope: &Scope) -> bool {
+    let with_earlier_deadlines = rewritten(condition, &|expr| match expr {
         Expr::Call(Function::At, arguments) => {
-            let time = scope.value(arguments.first()?).number()? - THIN_SECONDS;
+            let time = scope.value(arguments.first()?).number()? - CLOSE_DEADLINE_SECONDS;
             let arguments = vec![literal(time.max(0.0)), arguments.get(1)?.clone()];
             Some(Expr::Call(Function::At, arguments))
         }
         _ => None,
     });
-    is_near_limit(condition, scope) || !scope.holds(&hurried)
+    is_near_limit(condition, scope) || !scope.holds(&with_earlier_deadlines)
 }
 
 fn is_near_limit(condition: &Expr, scope: &Scope) -> bool {
@@ -39,22 +40,22 @@ fn is_near_limit(condition: &Expr, scope: &Scope) -> bool {
         return false;
     };
     let is_percentage = matches!(left, Expr::Literal(_)) && low > 50.0 && high <= 100.0;
-    let thin = if is_percentage {
-        THIN_ALLOWANCE * (100.0 - low)
+    let close_margin = if is_percentage {
+        CLOSE_SHARE_OF_ALLOWANCE * (100.0 - low)
     } else {
-        THIN * low.abs().max(high.abs())
+        CLOSE_SHARE_OF_LIMIT * low.abs().max(high.abs())
     };
-    (high - low).abs() < thin
+    (high - low).abs() < close_margin
 }
 
 /// A promise's figure, with more decimals wherever rounding would put it on the wrong side of its
 /// limit: 94.96% is not shown as 95% beside a cross.
 pub(crate) fn figure(promise: &Item, scope: &Scope) -> String {
-    let shown = |part: &Expr| match precise(part, &promise.condition, scope) {
+    let formatted = |part: &Expr| match precise(part, &promise.condition, scope) {
         Some(text) => Expr::text(&text),
         None => part.clone(),
     };
-    let parts: Vec<_> = promise.shows.iter().map(shown).collect();
+    let parts: Vec<_> = promise.shows.iter().map(formatted).collect();
     scope.try_fill(&parts).unwrap_or_default()
 }
 
@@ -66,16 +67,16 @@ fn precise(part: &Expr, condition: &Expr, scope: &Scope) -> Option<String> {
         Expr::Call(..) => part,
         _ => return None,
     };
-    let agrees = |shown: f64| {
-        let as_shown = rewritten(condition, &|expr| match exact {
-            _ if expr == exact => Some(literal(shown)),
+    let agrees = |displayed: f64| {
+        let with_displayed = rewritten(condition, &|expr| match exact {
+            _ if expr == exact => Some(literal(displayed)),
             // The figure may be in a larger unit than the condition.
             Expr::Call(Function::Divide, sides) if sides.first() == Some(expr) => {
-                Some(literal(shown * scope.value(sides.get(1)?).number()?))
+                Some(literal(displayed * scope.value(sides.get(1)?).number()?))
             }
             _ => None,
         });
-        scope.holds(&as_shown) == scope.holds(condition)
+        scope.holds(&with_displayed) == scope.holds(condition)
     };
     let value = scope.value(exact).number()?;
     let usual = scope.value(part).number()?;
@@ -87,9 +88,9 @@ fn precise(part: &Expr, condition: &Expr, scope: &Scope) -> Option<String> {
     let scale = 10_u64.pow(decimals as u32);
     let digits = (value.abs() * scale as f64).round() as u64;
     let sign = if value < 0.0 { "-" } else { "" };
-    let whole = grouped(digits / scale);
+    let integer_part = grouped(digits / scale);
     let fraction = digits % scale;
-    Some(format!("{sign}{whole}.{fraction:0decimals$}"))
+    Some(format!("{sign}{integer_part}.{fraction:0decimals$}"))
 }
 
 fn rounded(value: f64, decimals: usize) -> f64 {

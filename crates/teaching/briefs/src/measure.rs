@@ -1,4 +1,4 @@
-//! Reading the promises and the score from a run.
+//! Reads the promises and the score from a finished run.
 
 use faultline_design::{Design, Item};
 use faultline_goals::checklist::{self, Checklist};
@@ -9,7 +9,7 @@ use faultline_runtime::{Lab, MetricValue, Metrics, Value as Setting};
 use faultline_studio::Studio;
 use faultline_studio::status::Status;
 
-use crate::margin::{self, is_thin};
+use crate::margin::{self, is_close_call};
 use crate::terms::{Extent, VARIABLES};
 use crate::trial::Trial;
 use crate::{Brief, Replay, Score};
@@ -20,7 +20,7 @@ pub(crate) struct Measured {
     pub promises: Vec<Line>,
     /// How much each promise has to spare, as a share of its limit.
     pub margins: Vec<f64>,
-    /// Whether each was a close call.
+    /// Whether each promise was kept only narrowly.
     pub close_calls: Vec<bool>,
     /// The first promise that was broken, with the part of its condition that is false.
     pub broken: Option<(usize, Expr)>,
@@ -92,10 +92,10 @@ impl Brief {
         let memory = self.memory(lab);
         let design = lab.scene::<Studio>().system.design();
         let scope = self.with_variables(memory.scope(lab, &[]), &trial, design);
-        let figure = |own: &Option<Expr>, metric: &str| {
-            let usual = Expr::Call(Function::Metric, vec![Expr::text(metric)]);
+        let figure = |custom: &Option<Expr>, metric: &str| {
+            let default = Expr::Call(Function::Metric, vec![Expr::text(metric)]);
             scope
-                .value(own.as_ref().unwrap_or(&usual))
+                .value(custom.as_ref().unwrap_or(&default))
                 .number()
                 .unwrap_or_else(|| {
                     scope.note_flaw(format!("what the score uses for {metric} has no value"));
@@ -103,26 +103,27 @@ impl Brief {
                 })
         };
         let margin = |promise: &checklist::Item| {
-            let alone = Checklist {
+            let single_item = Checklist {
                 items: vec![promise.clone()],
                 ends: None,
             };
-            alone.margins(&scope).first().copied().unwrap_or(1.0)
+            single_item.margins(&scope).first().copied().unwrap_or(1.0)
         };
         let promises = self.lines(&scope);
         let broken = promises.iter().position(|line| line.mark == Mark::Missed);
         let cost = Status::of(lab.scene()).totals.cost_usd as u32;
         let (credit, remark) = match broken {
-            Some(_) => self.nudge(&scope, |_| true),
+            Some(_) => self.loss_feedback(&scope, |_| true),
             // Every promise was kept, so use only `lost` entries about cost; the others would
             // describe a broken promise.
-            None if cost > terms.budget => self.nudge(&scope, |applies| {
+            None if cost > terms.budget => self.loss_feedback(&scope, |applies| {
                 metrics_in(applies).iter().any(|path| path == &["cost_usd"])
             }),
             None => (None, self.goal().explain(true, &scope)),
         };
-        let is_close =
-            |promise: &checklist::Item| broken.is_none() && is_thin(&promise.condition, &scope);
+        let is_close = |promise: &checklist::Item| {
+            broken.is_none() && is_close_call(&promise.condition, &scope)
+        };
         Measured {
             close_calls: terms.promises.iter().map(is_close).collect(),
             margins: terms.promises.iter().map(margin).collect(),
@@ -149,10 +150,10 @@ impl Brief {
     }
 
     /// The credit and the advice from the first of the goal's `lost` entries whose condition passes
-    /// `is_wanted` and holds.
-    fn nudge(&self, scope: &Scope, is_wanted: fn(&Expr) -> bool) -> (Option<String>, String) {
+    /// `filter` and holds.
+    fn loss_feedback(&self, scope: &Scope, filter: fn(&Expr) -> bool) -> (Option<String>, String) {
         let mut lost = self.goal().lost.iter().zip(&self.terms().credits);
-        match lost.find(|((applies, _), _)| is_wanted(applies) && scope.holds(applies)) {
+        match lost.find(|((applies, _), _)| filter(applies) && scope.holds(applies)) {
             Some((_, Some(credit))) => (
                 Some(scope.fill(&credit.heading)),
                 scope.fill(&credit.advice),
@@ -217,7 +218,7 @@ fn final_metric(lab: &Lab, name: &str) -> Option<Value> {
         return None;
     }
     let metrics = lab.metrics();
-    let count = |wanted: &str| number(&metrics, &format!("{group}{wanted}"));
+    let count = |suffix: &str| number(&metrics, &format!("{group}{suffix}"));
     let due = count("on_time")? + count("missed")?;
     let failed = due - count("succeeded")?;
     Some(match metric {
@@ -243,11 +244,11 @@ fn false_part<'a>(condition: &'a Expr, scope: &Scope) -> &'a Expr {
 }
 
 /// An expression, and all those within it.
-pub(crate) fn within(expr: &Expr) -> Vec<&Expr> {
+pub(crate) fn subexpressions(expr: &Expr) -> Vec<&Expr> {
     match expr {
         Expr::Call(_, parts) => [expr]
             .into_iter()
-            .chain(parts.iter().flat_map(within))
+            .chain(parts.iter().flat_map(subexpressions))
             .collect(),
         _ => vec![expr],
     }
@@ -263,5 +264,5 @@ pub(crate) fn metrics_in(expr: &Expr) -> Vec<Vec<String>> {
         Expr::Call(Function::Metric, path) => path.iter().map(literal).collect(),
         _ => None,
     };
-    within(expr).into_iter().filter_map(path).collect()
+    subexpressions(expr).into_iter().filter_map(path).collect()
 }

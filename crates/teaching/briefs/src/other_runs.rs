@@ -1,4 +1,5 @@
-//! Reading and judging the designs in a run that is not the brief's own.
+//! Reads and tests the designs in a run that is not the brief's own, such as one from the free
+//! studio.
 
 use faultline_design::Design;
 use faultline_run::{Run, over};

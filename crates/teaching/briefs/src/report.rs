@@ -42,7 +42,7 @@ pub struct Report {
     pub outcome: Outcome,
     /// A few words, such as "Solved: all 15 runs passed."
     pub heading: String,
-    /// Whether it has lost, but the heading gives credit for a step in the right direction.
+    /// Whether the design has lost, but the heading gives credit for a step in the right direction.
     pub is_closer: bool,
     /// The promise or rule that was broken, and why; after a win, the goal's `won`.
     pub sentence: String,
@@ -69,10 +69,10 @@ pub struct Report {
 /// A run that is worth watching.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replay {
-    /// The run, with its cursor shortly before the trouble. A scenario's settings are parameters
-    /// beside `design`, which is the learner's own.
+    /// The run, with its cursor shortly before the problem begins. A scenario's settings are
+    /// parameters beside `design`, which is the learner's own.
     pub run: Run,
-    /// When the trouble is plain to see; after a win, the end.
+    /// When the problem is clearly visible; after a win, the end.
     pub moment: Time,
     /// Which run this is, in a sentence.
     pub caption: String,
@@ -80,7 +80,7 @@ pub struct Replay {
     pub clause: Option<String>,
     /// The part to blame.
     pub part: Option<usize>,
-    /// A request that shows the trouble, at that moment.
+    /// A request that shows the problem, at that moment.
     pub follow: Option<Subject>,
     pub(crate) trial: Trial,
 }

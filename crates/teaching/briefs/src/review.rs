@@ -14,14 +14,14 @@ use faultline_runtime::text::listed;
 use crate::Brief;
 use crate::blame::Concern;
 use crate::brief::params_of;
-use crate::measure::{metrics_in, within};
+use crate::measure::{metrics_in, subexpressions};
 use crate::selector::{Parts, Selector};
 use crate::terms::{Extent, Harm};
 
 type Check<T = ()> = Result<T, String>;
 
-fn require(holds: bool, otherwise: impl Into<String>) -> Check {
-    holds.then_some(()).ok_or_else(|| otherwise.into())
+fn require(holds: bool, message: impl Into<String>) -> Check {
+    holds.then_some(()).ok_or_else(|| message.into())
 }
 
 impl Brief {
@@ -64,7 +64,7 @@ impl Brief {
             _ => None,
         };
         let mut mistakes: Vec<_> = metrics_in(expr).iter().filter_map(mistake).collect();
-        if within(expr)
+        if subexpressions(expr)
             .iter()
             .any(|part| matches!(part, Expr::Events(..)))
         {
@@ -90,23 +90,23 @@ impl Brief {
                 .map(Kind::name)
         };
         for (name, _) in &terms.add {
-            let otherwise = format!(
+            let message = format!(
                 "{name:?} is not a kind of part that can be added; use {}",
                 listed(kinds(), "or")
             );
-            checks.push(require(kinds().any(|kind| kind == name), otherwise));
+            checks.push(require(kinds().any(|kind| kind == name), message));
         }
         checks.extend(terms.remove.iter().map(|text| self.machines_of(text)));
         for change in &terms.change {
             checks.push(self.setting(&change.of, &change.setting).and_then(|spec| {
-                for end in change.range.iter().flat_map(|(least, most)| [least, most]) {
+                for end in change.range.iter().flat_map(|(min, max)| [min, max]) {
                     spec.parse(end).map_err(|why| why.to_string())?;
                 }
-                let otherwise = format!(
+                let message = format!(
                     "the range of {} must be two numbers or times, with the least first",
                     spec.name
                 );
-                require(change.narrow(spec).is_some(), otherwise)?;
+                require(change.narrow(spec).is_some(), message)?;
                 self.review_change(change)
             }));
         }
@@ -191,10 +191,10 @@ impl Brief {
         let terms = self.terms();
         let starter = self.starter();
         let conditions = || terms.promises.iter().map(|promise| &promise.condition);
-        let covers = |wanted: &[Concern]| {
+        let covers = |concerns: &[Concern]| {
             conditions()
                 .flat_map(Concern::all_in)
-                .any(|concern| wanted.contains(&concern))
+                .any(|concern| concerns.contains(&concern))
         };
         let has_queue = self.rules().kinds().contains(&Kind::Queue)
             || starter.parts_of(Kind::Queue).next().is_some();
@@ -234,13 +234,13 @@ impl Brief {
         {
             if let ("part" | "param", [id, _, ..]) = (&*path[0], &path[1..]) {
                 let part = starter.parts.iter().position(|part| part.id() == *id);
-                let otherwise = format!(
+                let message = format!(
                     "a design need not have a part called {id}, so a promise or the score cannot use {}",
                     path.join(".")
                 );
                 checks.push(require(
                     part.is_some_and(|part| self.rules().must_keep(part)),
-                    otherwise,
+                    message,
                 ));
             }
         }

@@ -1,6 +1,6 @@
 //! The rules that a design must follow. Whatever the terms do not allow is refused.
 //!
-//! Edits are offered only if trying them succeeds, so the page and the judge cannot disagree.
+//! An edit is offered only if trying it succeeds, so the page and the test cannot disagree.
 
 mod omissions;
 mod physics;
@@ -28,7 +28,7 @@ impl Rules {
     pub fn kinds(&self) -> Vec<Kind> {
         Kind::ALL
             .into_iter()
-            .filter(|kind| self.most(*kind) > 0)
+            .filter(|kind| self.max_added(*kind) > 0)
             .collect()
     }
 
@@ -144,9 +144,9 @@ impl Rules {
         counterpart(design, part, &self.starter)
     }
 
-    fn most(&self, kind: Kind) -> usize {
+    fn max_added(&self, kind: Kind) -> usize {
         let entry = self.terms.add.iter().find(|(name, _)| name == kind.name());
-        entry.map_or(0, |(_, most)| *most as usize)
+        entry.map_or(0, |(_, limit)| *limit as usize)
     }
 
     fn check_parts(&self, design: &Design) -> Result<(), String> {
@@ -154,7 +154,7 @@ impl Rules {
             if self.must_keep(index) && counterpart(&self.starter, index, design).is_none() {
                 return Err(format!(
                     "This brief does not let you remove or rename {}.",
-                    called(part)
+                    part_name(part)
                 ));
             }
         }
@@ -174,18 +174,18 @@ impl Rules {
                 .count()
         };
         for kind in Kind::ALL {
-            let most = match kind {
-                Kind::Database => self.most(kind).max(added(Kind::Router)),
-                _ => self.most(kind),
+            let limit = match kind {
+                Kind::Database => self.max_added(kind).max(added(Kind::Router)),
+                _ => self.max_added(kind),
             };
             let noun = kind.noun();
-            let rule = match most {
-                _ if added(kind) <= most => continue,
+            let rule = match limit {
+                _ if added(kind) <= limit => continue,
                 _ if kind == Kind::Clients => "does not let you add clients".to_owned(),
                 0 if kind == Kind::Outside => format!("does not let you add an {noun}"),
                 0 => format!("does not let you add a {noun}"),
                 1 => format!("lets you add only one {noun}"),
-                _ => format!("lets you add at most {most} {noun}s"),
+                _ => format!("lets you add at most {limit} {noun}s"),
             };
             return Err(format!("This brief {rule}."));
         }
@@ -193,15 +193,15 @@ impl Rules {
     }
 
     fn check_settings(&self, design: &Design, item: Item) -> Result<(), String> {
-        let given = self.given(design, item);
-        for ((spec, value), (_, given)) in design.values(item).iter().zip(given.iter()) {
-            if value == given {
+        let initial = self.initial_settings(design, item);
+        for ((spec, value), (_, initial)) in design.values(item).iter().zip(initial.iter()) {
+            if value == initial {
                 continue;
             }
             let is_too_late = spec.name.ends_with("joins_at")
                 && matches!(value, Value::Span(after) if Time::ZERO + after >= self.until);
             let rule = match self.allowed(design, item, spec.name) {
-                None => format!("is fixed at {given}"),
+                None => format!("is fixed at {initial}"),
                 Some(range) if !admits(&range, value) => {
                     let ends = range.kind.extremes();
                     format!("must be between {} and {}", ends[0], ends[1])
@@ -220,12 +220,17 @@ impl Rules {
 }
 
 impl Change {
-    /// A setting within this range; none if the range does not suit it.
+    /// The setting's spec, narrowed to this change's range; none if the range does not suit the
+    /// setting.
     pub(crate) fn narrow(&self, spec: &ParamSpec) -> Option<ParamSpec> {
-        let Some((least, most)) = &self.range else {
+        let Some((min_text, max_text)) = &self.range else {
             return Some(*spec);
         };
-        let kind = match (spec.kind, spec.kind.read(least)?, spec.kind.read(most)?) {
+        let kind = match (
+            spec.kind,
+            spec.kind.read(min_text)?,
+            spec.kind.read(max_text)?,
+        ) {
             (ParamKind::Int { default, log, .. }, Value::Int(min), Value::Int(max))
                 if min <= max =>
             {
@@ -263,7 +268,7 @@ fn admits(spec: &ParamSpec, value: Value) -> bool {
 }
 
 /// A part's name within a sentence: "Shop", "Database A" or "the cache".
-pub(crate) fn called(part: &Part) -> String {
+pub(crate) fn part_name(part: &Part) -> String {
     if part.name == part.kind.label() {
         format!("the {}", part.kind.noun())
     } else {

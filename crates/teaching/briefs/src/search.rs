@@ -1,8 +1,9 @@
 //! The test of a design without a brief: *Test my design* in the free studio, and `faultline
 //! check`.
 //!
-//! It adapts the general fault search to a design, and records what the runs have exercised,
-//! because finding nothing counts as a pass only if the runs could have revealed a problem.
+//! This module adapts the general fault search to a design, and records what the runs have
+//! exercised, because finding nothing counts as a pass only if the runs could have revealed a
+//! problem.
 
 mod delays;
 mod drills;
@@ -21,7 +22,7 @@ use faultline_sim::{FaultKind, Time};
 use faultline_studio::probe::{charges, misdirected_own_reads, unstored_writes};
 use faultline_studio::{Confirmed, INFO, Studio};
 
-use crate::rules::called;
+use crate::rules::part_name;
 use drills::{Drill, Setup};
 use findings::{Claim, Omission};
 pub use findings::{Conclusion, Doubt, Findings};
@@ -36,7 +37,8 @@ const RANDOM_RUNS_MIN: u64 = 8;
 const RANDOM_RUNS_MAX: u64 = 40;
 /// Faults can set off a retry storm, so a run with them may take this many more events.
 const STORM_EVENTS: u64 = 5_000_000;
-/// How many drills are handed out at once.
+/// How many drills are returned in one batch. A drill is a planned run in which a whole zone, part
+/// or provider fails.
 const DRILL_BATCH: usize = 4;
 /// A design that fits this file format gets no drills, so that the verdicts on older designs never
 /// change.
@@ -107,29 +109,35 @@ impl DesignSearch {
     /// faults, to which the design's delays are added.
     pub fn new(mut request: ExploreRequest, limits: Limits) -> Result<Self, String> {
         let started = request.run.start(&[&INFO], 0, None);
-        let mut calm = started.map_err(|why| why.to_string())?.untraced();
-        let design = calm.scene::<Studio>().system.design().clone();
-        let timing = Timing::fit(&design, &mut calm, Time(request.run.until), limits.until);
-        if let Some(end) = calm.early_end() {
+        let mut baseline_run = started.map_err(|why| why.to_string())?.untraced();
+        let design = baseline_run.scene::<Studio>().system.design().clone();
+        let timing = Timing::fit(
+            &design,
+            &mut baseline_run,
+            Time(request.run.until),
+            limits.until,
+        );
+        if let Some(end) = baseline_run.early_end() {
             return Err(format!("even without faults, the run {end}"));
         }
         request.run.until = timing.faults_end.as_nanos();
 
         let has_chosen_faults = request.faults.is_some();
         let run = request.run.clone();
-        let exploration = Exploration::new(request, &mut calm).map_err(|why| why.to_string())?;
+        let exploration =
+            Exploration::new(request, &mut baseline_run).map_err(|why| why.to_string())?;
         let promises = exploration.promises();
         let mut faults = promises[0].faults.clone();
         // Only planned runs lose a disk, since random ones could lose every copy at once.
         if !has_chosen_faults {
             faults.push(FaultKind::Empty);
         }
-        let survey = Survey::of(&design, &calm, timing.faults_end);
+        let survey = Survey::of(&design, &baseline_run, timing.faults_end);
         let planned = survey.schedules(&faults, has_chosen_faults);
-        calm.seek(timing.faults_end, u64::MAX);
+        baseline_run.seek(timing.faults_end, u64::MAX);
         let has_drills = design.format() > FORMAT_WITHOUT_DRILLS;
         let drills = if has_drills && !has_chosen_faults {
-            drills::plan(&design, &calm, &survey, &timing.fleets)
+            drills::plan(&design, &baseline_run, &survey, &timing.fleets)
         } else {
             Vec::new()
         };
@@ -150,19 +158,19 @@ impl DesignSearch {
             ..Findings::default()
         };
         findings.doubts.extend(timing.doubt);
-        findings.weigh_traffic(&design, &calm, &promises, &survey);
+        findings.assess_traffic(&design, &baseline_run, &promises, &survey);
         if !has_chosen_faults {
-            findings.weigh_queues(&design);
+            findings.record_queue_omissions(&design);
             if timing.fleets.may_shrink_further {
                 findings.omissions.push(Omission::SmallestFleet);
             }
         } else if has_drills {
             findings.omissions.push(Omission::Drills);
         }
-        let aftermath = timing.end.since(timing.faults_end);
+        let settling_time = timing.end.since(timing.faults_end);
         let events_max = 2 * timing.events + STORM_EVENTS;
         Ok(Self {
-            exploration: exploration.with_survey(planned, aftermath, events_max),
+            exploration: exploration.with_survey(planned, settling_time, events_max),
             drills,
             setup: Setup {
                 run,
@@ -254,7 +262,7 @@ impl Findings {
 
     /// Records what the search leaves untested about queues: it never wipes a queue's only disk,
     /// and may destroy a queue's only zone while there is no backlog to lose.
-    fn weigh_queues(&mut self, design: &Design) {
+    fn record_queue_omissions(&mut self, design: &Design) {
         for part in design.parts_of(Kind::Queue) {
             let omission = match design.zone_of(part, 0) {
                 _ if design.parts[part].machines() == 1 => Omission::QueueDisk,
@@ -267,55 +275,63 @@ impl Findings {
         }
     }
 
-    /// Decides which properties the traffic is sufficient to test. `calm` is a run without faults,
+    /// Decides which properties the traffic is sufficient to test. `baseline_run` is a run without faults,
     /// with its cursor at the time when faults end.
-    fn weigh_traffic(&mut self, design: &Design, calm: &Lab, asked: &[Promise], survey: &Survey) {
+    fn assess_traffic(
+        &mut self,
+        design: &Design,
+        baseline_run: &Lab,
+        promises: &[Promise],
+        survey: &Survey,
+    ) {
         let databases = design.parts_of(Kind::Database).count();
         let (charged, uncharged): (Vec<_>, Vec<_>) = design
             .parts_of(Kind::Outside)
-            .partition(|part| charges(calm, *part) > 0);
+            .partition(|part| charges(baseline_run, *part) > 0);
         if databases == 0 && charged.is_empty() {
             return self.doubts.push(Doubt::NoDatabase);
         }
-        let confirmed = Confirmed::of(calm);
+        let confirmed = Confirmed::of(baseline_run);
         let count = confirmed.writes + confirmed.payments;
         let unreached = survey.unreached();
-        if count < timing::ENOUGH {
+        if count < timing::CONFIRMED_MIN {
             return self.doubts.push(Doubt::FewWrites);
         }
         if databases > 0 && unreached.len() == databases {
             return self.doubts.push(Doubt::NothingStored);
         }
-        let is_asked = |name: &str| asked.iter().any(|promise| promise.name == name);
-        let is_only_one = asked.len() == 1;
-        if !is_asked("no_lost_writes") {
+        let is_promised = |name: &str| promises.iter().any(|promise| promise.name == name);
+        let is_only_one = promises.len() == 1;
+        if !is_promised("no_lost_writes") {
             self.omissions.push(Omission::Loss);
         } else if databases == 0 && is_only_one {
             self.doubts.push(Doubt::NoDatabase);
         } else if databases == 0 {
             self.omissions.push(Omission::NoDatabase);
-        } else if unstored_writes(calm) > 0 {
+        } else if unstored_writes(baseline_run) > 0 {
             self.doubts.push(Doubt::Unstored);
         } else {
             self.claims.push(Claim::NoLoss);
         }
         match fewest_payments(design, &confirmed) {
-            _ if !is_asked("no_duplicate_payments") => self.omissions.push(Omission::Duplicates),
-            Some(timing::ENOUGH..) => self.claims.push(Claim::NoDuplicates),
+            _ if !is_promised("no_duplicate_payments") => self.omissions.push(Omission::Duplicates),
+            Some(timing::CONFIRMED_MIN..) => self.claims.push(Claim::NoDuplicates),
             None if !is_only_one => self.omissions.push(Omission::NoPayments),
             _ => self.doubts.push(Doubt::FewPayments),
         }
-        if is_asked("read_your_writes") {
+        if is_promised("read_your_writes") {
             match confirmed.own_reads {
-                _ if misdirected_own_reads(calm) > 0 => self.doubts.push(Doubt::Misdirected),
-                timing::ENOUGH.. => self.claims.push(Claim::OwnWrites),
+                _ if misdirected_own_reads(baseline_run) > 0 => {
+                    self.doubts.push(Doubt::Misdirected)
+                }
+                timing::CONFIRMED_MIN.. => self.claims.push(Claim::OwnWrites),
                 _ if is_only_one => self.doubts.push(Doubt::FewOwnReads),
                 _ => self.omissions.push(Omission::FewOwnReads),
             }
         }
-        let name = |part: usize| Omission::Unreached(called(&design.parts[part]));
+        let name = |part: usize| Omission::Unreached(part_name(&design.parts[part]));
         self.omissions.extend(unreached.into_iter().map(name));
-        let name = |part: usize| Omission::Uncharged(called(&design.parts[part]));
+        let name = |part: usize| Omission::Uncharged(part_name(&design.parts[part]));
         self.omissions.extend(uncharged.into_iter().map(name));
         if !charged.is_empty() {
             self.omissions.push(Omission::OrphanedCharges);

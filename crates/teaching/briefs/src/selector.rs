@@ -1,4 +1,4 @@
-//! Finding what a [selector](crate::terms) names in a learner's design.
+//! Resolves a [selector](crate::terms) to parts or connections in a learner's design.
 
 use faultline_design::{Connection, Design, Item, Kind};
 
@@ -103,7 +103,7 @@ impl Parts {
             Self::Any => true,
             Self::Of(kind) => design.parts[part].kind == kind,
             Self::New(kind) => design.parts[part].kind == kind && origin().is_none(),
-            Self::Starter(wanted) => origin() == Some(wanted),
+            Self::Starter(starter_part) => origin() == Some(starter_part),
         }
     }
 }

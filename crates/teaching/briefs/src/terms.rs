@@ -199,8 +199,8 @@ pub enum Cue {
 impl Terms {
     /// The events of every run, and those of each scenario.
     pub(crate) fn all_events(&self) -> impl Iterator<Item = &Event> {
-        let own = self.scenarios.iter().flat_map(|scenario| &scenario.events);
-        self.events.iter().chain(own)
+        let scenario_events = self.scenarios.iter().flat_map(|scenario| &scenario.events);
+        self.events.iter().chain(scenario_events)
     }
 
     /// The terms encoded, as a goal carries them.
@@ -232,7 +232,7 @@ impl Harm {
         Self::PowerCutZone,
     ];
 
-    /// How much it strikes at once.
+    /// How much a fault of this kind affects at once.
     pub fn extent(self) -> Extent {
         match self {
             Self::Crash | Self::Wipe | Self::Pause | Self::Isolate => Extent::Machine,
@@ -246,7 +246,7 @@ impl Harm {
         matches!(self, Self::Isolate | Self::IsolateZone | Self::LoseReplies)
     }
 
-    /// Its name in files and expressions.
+    /// The harm's name in files and expressions.
     pub fn name(self) -> &'static str {
         match self {
             Self::Crash => "crash",

@@ -19,11 +19,11 @@ const RUN_EVENTS_MAX: u64 = 3_000_000;
 const TEST_EVENTS_MAX: u64 = 30_000_000;
 /// The most close calls that get extra runs.
 const CLOSE_CALLS_MAX: usize = 2;
-/// A replay starts this long before the trouble does.
-const LEAD: Span = Span::from_secs(1);
+/// A replay starts this long before the problem does.
+const REPLAY_LEAD_TIME: Span = Span::from_secs(1);
 
 /// Numbers of simulated events: in the current run, and in the whole test.
-struct Events {
+struct EventCounts {
     run: u64,
     test: u64,
 }
@@ -43,15 +43,15 @@ pub struct Test {
     running: Option<(Trial, Lab)>,
     /// The smallest failure so far.
     failure: Option<(Measured, Lab)>,
-    /// The trials that were made in order to shrink it.
+    /// The trials that were made in order to shrink that failure.
     shrunk: Vec<Trial>,
     /// The failing trial without the brief's scheduled events, if it fails too. The events are then
     /// not blamed.
     control: Option<Trial>,
-    spent: Events,
+    spent: EventCounts,
     /// The limits. They are counts, not times, so every device gives the same verdict.
-    allowed: Events,
-    words: String,
+    allowed: EventCounts,
+    status: String,
     report: Option<Report>,
 }
 
@@ -69,12 +69,12 @@ impl Test {
             failure: None,
             shrunk: Vec::new(),
             control: None,
-            spent: Events { run: 0, test: 0 },
-            allowed: Events {
+            spent: EventCounts { run: 0, test: 0 },
+            allowed: EventCounts {
                 run: RUN_EVENTS_MAX,
                 test: TEST_EVENTS_MAX,
             },
-            words: "Starting".to_owned(),
+            status: "Starting".to_owned(),
             report: None,
         };
         if let Err(why) = test.brief.rules().check(&test.design) {
@@ -97,17 +97,17 @@ impl Test {
     #[must_use]
     pub fn with_limits(self, run: u64, test: u64) -> Self {
         Self {
-            allowed: Events { run, test },
+            allowed: EventCounts { run, test },
             ..self
         }
     }
 
-    /// How far it has come.
+    /// How far the test has come.
     pub fn progress(&self) -> Progress {
         Progress {
             done: self.passed.len(),
             total: self.cases.len().max(1),
-            words: self.words.clone(),
+            words: self.status.clone(),
         }
     }
 
@@ -126,7 +126,7 @@ impl Test {
                         format!("This design cannot be tested: {why}."),
                     )
                 };
-                self.report = Some(self.lost().unwrap_or_else(refusal));
+                self.report = Some(self.failure_report().unwrap_or_else(refusal));
             }
         }
         self.report.clone()
@@ -159,16 +159,16 @@ impl Test {
                 .into_iter()
                 .find(|trial| !self.shrunk.contains(trial))?;
             self.shrunk.push(trial.clone());
-            self.words = "Looking for a simpler failure".to_owned();
+            self.status = "Looking for a simpler failure".to_owned();
             return Some(trial);
         }
         let case = self.cases.get(self.passed.len())?;
         let trial = match self.plain_run(&case.plain) {
-            Some(plain) => case.aimed(&self.brief, plain),
+            Some(plain) => case.choose_strikes(&self.brief, plain),
             None => case.plain.clone(),
         };
         let clause = trial.clause(&self.brief);
-        self.words = match (self.standard_events, clause.as_deref()) {
+        self.status = match (self.standard_events, clause.as_deref()) {
             (None, clause) => capitalised(clause.unwrap_or("running the traffic")),
             (Some(_), Some(clause)) => format!("Rechecking a close call: {clause}"),
             (Some(_), None) => "Rechecking a close call".to_owned(),
@@ -178,7 +178,7 @@ impl Test {
 
     fn begin_run(&mut self) -> Result<(), String> {
         let Some(trial) = self.next_trial() else {
-            self.report = Some(self.lost().unwrap_or_else(|| self.won()));
+            self.report = Some(self.failure_report().unwrap_or_else(|| self.win_report()));
             return Ok(());
         };
         let lab = match self.plain_run(&trial) {
@@ -191,16 +191,16 @@ impl Test {
     }
 
     fn run(&mut self, trial: Trial, mut lab: Lab, max_events: u64) -> Result<(), String> {
-        let left = u64::min(
+        let remaining = u64::min(
             self.allowed.run.saturating_sub(self.spent.run),
             self.allowed.test.saturating_sub(self.spent.test),
         );
-        if left == 0 {
+        if remaining == 0 {
             return Err(
                 "it sends too many messages, so try fewer retries or fewer parts".to_owned(),
             );
         }
-        let progress = lab.seek(self.brief.goal().until, max_events.clamp(1, left));
+        let progress = lab.seek(self.brief.goal().until, max_events.clamp(1, remaining));
         self.spent.run += progress.events;
         self.spent.test += progress.events;
         if let Some(end) = lab.early_end() {
@@ -222,7 +222,7 @@ impl Test {
                 }
                 self.passed.push(measured);
                 if self.passed.len() == self.standard_runs {
-                    self.report = self.overspent();
+                    self.report = self.over_budget_report();
                     self.recheck_close_calls();
                 }
             }
@@ -237,8 +237,8 @@ impl Test {
         let mut close: Vec<(f64, &Case)> = Vec::new();
         for (run, case) in self.passed.iter().zip(&self.cases) {
             let promises = run.margins.iter().zip(&run.close_calls);
-            let thin = promises.filter(|(_, is_close)| **is_close);
-            close.extend(thin.map(|(margin, _)| (*margin, case)));
+            let close_promises = promises.filter(|(_, is_close)| **is_close);
+            close.extend(close_promises.map(|(margin, _)| (*margin, case)));
         }
         let mut extra = Vec::new();
         for _ in 0..CLOSE_CALLS_MAX {
@@ -284,7 +284,7 @@ impl Test {
         }
     }
 
-    fn lost(&self) -> Option<Report> {
+    fn failure_report(&self) -> Option<Report> {
         let (failure, lab) = self.failure.as_ref()?;
         let (promise, condition) = failure.broken.as_ref()?;
         let blamed = self.control.as_ref().unwrap_or(&failure.trial);
@@ -296,7 +296,7 @@ impl Test {
         };
         let sentence = format!(
             "{}{link} broke the promise “{}”.",
-            found.story, failure.promises[*promise].says
+            found.explanation, failure.promises[*promise].says
         );
         Some(Report {
             replay: Some(Replay {
@@ -309,12 +309,12 @@ impl Test {
                     "This is the simplest run that failed",
                 )
             }),
-            ..self.loss(Outcome::Broken(*promise), sentence, failure)
+            ..self.report_for_losing_run(Outcome::Broken(*promise), sentence, failure)
         })
     }
 
     /// The verdict on a design that has kept its promises, if its autoscaler spent too much on that.
-    fn overspent(&self) -> Option<Report> {
+    fn over_budget_report(&self) -> Option<Report> {
         let most_expensive = self.most_expensive();
         let excess = self.brief.excess(most_expensive.score.cost)?;
         let sentence = format!(
@@ -326,18 +326,18 @@ impl Test {
                 Time::ZERO,
                 "This is the most expensive run",
             )),
-            ..self.loss(Outcome::OverBudget, sentence, most_expensive)
+            ..self.report_for_losing_run(Outcome::OverBudget, sentence, most_expensive)
         })
     }
 
     fn most_expensive(&self) -> &Measured {
-        least(&self.passed[..self.standard_runs], |run| {
+        first_minimum(&self.passed[..self.standard_runs], |run| {
             (-f64::from(run.score.cost), 0.0)
         })
     }
 
     /// A report with the figures and the advice of the run that lost.
-    fn loss(&self, outcome: Outcome, sentence: String, run: &Measured) -> Report {
+    fn report_for_losing_run(&self, outcome: Outcome, sentence: String, run: &Measured) -> Report {
         let mut report = Report {
             advice: run.remark.clone(),
             promises: run.promises.clone(),
@@ -349,18 +349,18 @@ impl Test {
             report.is_closer = true;
         }
         if autoscales(&self.design) {
-            report.budget = self.brief.bill(run.score.cost, Mark::Holding);
+            report.budget = self.brief.budget_line(run.score.cost, Mark::Holding);
         }
         report
     }
 
-    fn won(&self) -> Report {
+    fn win_report(&self) -> Report {
         let standard = &self.passed[..self.standard_runs];
-        let ease = |run: &Measured| (run.score.availability, -run.score.latency_ms);
-        let scored = least(standard, ease);
+        let rank = |run: &Measured| (run.score.availability, -run.score.latency_ms);
+        let scored = first_minimum(standard, rank);
         let mut report = self.report(Outcome::Won, scored.remark.clone());
         for (index, line) in report.promises.iter_mut().enumerate() {
-            let closest = least(&self.passed, |run| (run.margins[index], 0.0));
+            let closest = first_minimum(&self.passed, |run| (run.margins[index], 0.0));
             line.shows.clone_from(&closest.promises[index].shows);
             line.mark = Mark::Met;
         }
@@ -368,8 +368,8 @@ impl Test {
         let score = report.score.insert(scored.score);
         score.latency_ms = latencies.fold(0.0, f64::max);
         score.cost = self.most_expensive().score.cost;
-        report.budget = self.brief.bill(score.cost, Mark::Met);
-        let hardest = least(&self.passed, ease);
+        report.budget = self.brief.budget_line(score.cost, Mark::Met);
+        let hardest = first_minimum(&self.passed, rank);
         let began = hardest
             .trial
             .strikes
@@ -382,7 +382,7 @@ impl Test {
     fn replay(&self, trial: &Trial, began: Time, caption: &str) -> Replay {
         Replay {
             run: Run {
-                at: began.0.saturating_sub(LEAD.0),
+                at: began.0.saturating_sub(REPLAY_LEAD_TIME.0),
                 ..trial.run(&self.brief, &self.design)
             },
             moment: self.brief.goal().until,
@@ -399,9 +399,9 @@ impl Test {
 }
 
 /// The first of the runs with the smallest key.
-fn least(runs: &[Measured], key: impl Fn(&Measured) -> (f64, f64)) -> &Measured {
-    let least = runs
+fn first_minimum(runs: &[Measured], key: impl Fn(&Measured) -> (f64, f64)) -> &Measured {
+    let min = runs
         .iter()
-        .reduce(|least, run| if key(run) < key(least) { run } else { least });
-    least.expect("every test has a plain run")
+        .reduce(|min, run| if key(run) < key(min) { run } else { min });
+    min.expect("every test has a plain run")
 }

@@ -14,7 +14,7 @@ use crate::terms::{Event, Scenario, Threat};
 use crate::victim::{Victim, commands};
 
 /// A fault's time is rounded to the first of these units at which it still breaks the promise.
-const ROUND: [Span; 3] = [
+const ROUNDING_UNITS: [Span; 3] = [
     Span::from_secs(1),
     Span::from_millis(100),
     Span::from_millis(1),
@@ -25,7 +25,7 @@ pub(crate) struct Trial {
     /// An index into the terms' scenarios.
     pub scenario: Option<usize>,
     pub seed: u64,
-    /// In order of time.
+    /// The faults that the test has chosen to inject, in order of time.
     pub strikes: Vec<Strike>,
     /// Whether this trial leaves out the brief's scheduled events, to find out whether they are to
     /// blame for a failure.
@@ -59,7 +59,7 @@ impl Trial {
     }
 
     pub fn events<'a>(&self, brief: &'a Brief) -> impl Iterator<Item = &'a Event> + use<'a> {
-        let own = self
+        let scenario_events = self
             .scenario(brief)
             .into_iter()
             .flat_map(|scenario| &scenario.events);
@@ -68,7 +68,7 @@ impl Trial {
             .terms()
             .events
             .iter()
-            .chain(own)
+            .chain(scenario_events)
             .filter(move |_| !is_control)
     }
 
@@ -169,7 +169,7 @@ impl Trial {
             }
             let at = strike.at.as_nanos();
             let (from, to) = strike.threat.between;
-            let mut times = ROUND
+            let mut times = ROUNDING_UNITS
                 .map(|Span(step)| Time((at + step / 2) / step * step))
                 .to_vec();
             times.dedup();
@@ -190,7 +190,7 @@ impl Trial {
     pub fn is_like(&self, other: &Self) -> bool {
         // Compare by name, because an edit can renumber the parts. A machine's name is its part's
         // plus a number.
-        let aim = |strike: &Strike| {
+        let signature = |strike: &Strike| {
             let part = strike
                 .subject
                 .trim_end_matches(|c: char| c.is_ascii_digit());
@@ -200,8 +200,8 @@ impl Trial {
             && self
                 .strikes
                 .iter()
-                .map(aim)
-                .eq(other.strikes.iter().map(aim))
+                .map(signature)
+                .eq(other.strikes.iter().map(signature))
     }
 
     /// Its scenario and strikes, as a clause: "the customers surge and A1 crashes at 6 s".

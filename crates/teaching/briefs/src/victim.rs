@@ -1,4 +1,5 @@
-//! The things that a fault can strike in a design, and the commands that strike them.
+//! The targets that a fault can have in a design, and the commands that inject and repair the
+//! fault.
 
 use faultline_design::{Design, Item};
 use faultline_run::TimedCommand;
@@ -6,10 +7,10 @@ use faultline_sim::{Span, Time};
 use faultline_studio::disruption::{Disruption, Target};
 
 use crate::Rules;
-use crate::rules::called;
+use crate::rules::part_name;
 use crate::terms::{Extent, Harm};
 
-/// The target of a fault. All of it is struck, unless the harm affects single machines of a part.
+/// The target of a fault. All of it is affected, unless the harm affects single machines of a part.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub(crate) enum Victim {
     Part(usize),
@@ -101,10 +102,10 @@ impl Victim {
     /// Its name as the subject of a harm's verb.
     pub fn subject(self, design: &Design) -> String {
         match self {
-            Self::Part(part) => called(&design.parts[part]),
+            Self::Part(part) => part_name(&design.parts[part]),
             Self::Connection(index) => {
                 let ends = &design.connections[index];
-                let [from, to] = [ends.from, ends.to].map(|part| called(&design.parts[part]));
+                let [from, to] = [ends.from, ends.to].map(|part| part_name(&design.parts[part]));
                 format!("responses from {to} to {from}")
             }
             Self::Zone(_) | Self::Site => self.target(design).called(design),

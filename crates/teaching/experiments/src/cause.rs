@@ -1,4 +1,4 @@
-//! The difference between two runs, as the reader made it.
+//! Finds the change that the reader made between two runs, and describes it.
 
 use faultline_design::value::value_text;
 use faultline_run::TimedCommand;
@@ -12,7 +12,7 @@ use crate::topics::Topic;
 use crate::words::moment;
 
 /// A sentence names at most this many settings.
-const NAMED_MAX: usize = 2;
+const NAMED_SETTINGS_MAX: usize = 2;
 
 /// The change that leads from one run to another.
 #[derive(Debug, PartialEq)]
@@ -28,7 +28,7 @@ pub(crate) enum Cause {
 }
 
 impl Cause {
-    /// None if the runs are the same.
+    /// The change from `before` to `after`, or `None` if the runs are the same.
     pub fn between(before: &Outcome, after: &Outcome) -> Option<Self> {
         let old = before.run();
         let new = after.run();
@@ -55,7 +55,7 @@ impl Cause {
         Some(match (&added[..], &removed[..]) {
             _ if old.code != new.code => Self::Program,
             _ if old.seed != new.seed && settings.is_empty() && !has_own_commands => Self::Seed,
-            _ if old.seed != new.seed || settings.len() > NAMED_MAX => Self::Several,
+            _ if old.seed != new.seed || settings.len() > NAMED_SETTINGS_MAX => Self::Several,
             _ if !settings.is_empty() && has_own_commands => Self::Several,
             _ if !settings.is_empty() => Self::Settings(settings),
             ([], []) => return None,
@@ -66,7 +66,8 @@ impl Cause {
         })
     }
 
-    /// The first word of a sentence, and the words for the change that follow it.
+    /// The first word of a sentence ("With" or "Without"), and the phrase for the change that
+    /// follows it.
     pub fn lead(&self, topic: Option<&dyn Topic>) -> (&'static str, String) {
         match self {
             Self::Settings(settings) => {
@@ -97,8 +98,8 @@ impl Cause {
 }
 
 fn phrase(topic: Option<&dyn Topic>, spec: &ParamSpec, value: Value) -> String {
-    if let Some(own) = topic.and_then(|topic| topic.phrase(spec.name, value)) {
-        return own;
+    if let Some(topic_phrase) = topic.and_then(|topic| topic.phrase(spec.name, value)) {
+        return topic_phrase;
     }
     let label = spec.label;
     match value {
@@ -115,15 +116,15 @@ fn phrase(topic: Option<&dyn Topic>, spec: &ParamSpec, value: Value) -> String {
 /// A command in words. One at time zero is described as a setting; any other is quoted with its
 /// time.
 fn command_phrase(topic: Option<&dyn Topic>, command: &TimedCommand) -> String {
-    let words = label::long(&command.text);
+    let text = label::long(&command.text);
     let at = moment(Time::from_nanos(command.at));
     match command.text.split(' ').next() {
         Some("loss") if command.at == 0 && command.text == "loss 0" => "no loss".to_owned(),
-        Some("loss" | "size") if command.at == 0 => words,
+        Some("loss" | "size") if command.at == 0 => text,
         Some("add") if command.text == "add" => {
             let noun = topic.map_or("node", |topic| topic.node_noun());
             format!("another {noun} from {at}")
         }
-        _ => format!("\u{201c}{words}\u{201d} at {at}"),
+        _ => format!("\u{201c}{text}\u{201d} at {at}"),
     }
 }

@@ -1,4 +1,5 @@
-//! The home page's demonstrations: a quiet run of each key topic, and the moves that disturb it.
+//! The home page's demonstrations: a fault-free run of each key topic, and the moves that a visitor
+//! can make in it.
 //!
 //! Everything here is downloaded on a first visit, so to stay small it reads a run only through its
 //! metrics. The [`answer`] to a move loads on demand.
@@ -14,10 +15,10 @@ use crate::question::Changes;
 pub use answer::{Answerer, answer};
 pub use catalogue::DEMOS;
 
-/// One of the seven ideas, as a visitor first meets it.
+/// The demonstration of one of the seven key topics, such as load balancing.
 #[derive(Debug)]
 pub struct Demo {
-    /// The name of the idea.
+    /// The name of the topic.
     pub title: &'static str,
     /// The slug of the lesson that explains it.
     pub lesson: &'static str,
@@ -39,9 +40,9 @@ pub struct Demo {
 /// Something that a visitor does to the run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Move {
-    /// The words on its button, such as "Crash the leader".
+    /// The label of its button, such as "Crash the leader".
     pub label: String,
-    /// The words once it is done, such as "You crashed the leader."
+    /// The text that is shown once it is done, such as "You crashed the leader."
     pub report: String,
     /// The command that performs it.
     pub command: String,

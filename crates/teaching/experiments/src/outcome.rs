@@ -49,9 +49,9 @@ impl Outcome {
 
     /// Whether this is the outcome of a run, wherever its cursor is.
     pub fn is_of(&self, run: &Run) -> bool {
-        let own = &self.run;
-        (own.seed, &own.params, &own.panes) == (run.seed, &run.params, &run.panes)
-            && (&own.commands, &own.code) == (&run.commands, &run.code)
+        let this_run = &self.run;
+        (this_run.seed, &this_run.params, &this_run.panes) == (run.seed, &run.params, &run.panes)
+            && (&this_run.commands, &this_run.code) == (&run.commands, &run.code)
     }
 
     /// The panes, which are at the end once the outcome is [complete](Self::is_complete).
@@ -77,7 +77,7 @@ impl Outcome {
         self.next_pane == self.labs.len()
     }
 
-    /// Processes up to `max_events` more.
+    /// Processes up to `max_events` more events.
     pub fn advance(&mut self, max_events: u64) {
         if let Some(lab) = self.labs.get_mut(self.next_pane)
             && lab.seek(self.end, max_events).reached

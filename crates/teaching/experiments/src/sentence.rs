@@ -1,4 +1,4 @@
-//! One sentence on what a change did, and what it cost.
+//! Writes one sentence on what a change did to a run, and what it cost.
 
 use std::fmt;
 
@@ -25,7 +25,7 @@ pub struct Comparison<'a> {
     pub titles: &'a [String],
 }
 
-/// The words for an experiment. It reads `lead`, `change` and then `result`.
+/// The sentence that describes an experiment. It reads `lead`, `change` and then `result`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sentence {
     /// Such as "With"; empty if nothing was changed.
@@ -56,12 +56,12 @@ pub struct Violation {
 impl Violation {
     /// The part of the violation's description that precedes its time.
     pub fn claim(&self) -> String {
-        let place = if self.title.is_empty() {
+        let pane_phrase = if self.title.is_empty() {
             String::new()
         } else {
             format!(" in \u{201c}{}\u{201d}", self.title)
         };
-        format!("\u{201c}{}\u{201d} is violated{place} at", self.text)
+        format!("\u{201c}{}\u{201d} is violated{pane_phrase} at", self.text)
     }
 
     /// Its time, to a tenth of a second.
@@ -188,8 +188,8 @@ fn from_headline(after: &Lab, before: Option<&Lab>) -> Finding {
         };
     };
     let contrast = match before.and_then(|lab| Headline::of(&lab.view())) {
-        Some(then) if !now.is_comparable(&then) => format!(" (before: {})", then.brief()),
-        then => instead_of(&now.figure, then.map(|then| then.figure)),
+        Some(earlier) if !now.is_comparable(&earlier) => format!(" (before: {})", earlier.brief()),
+        earlier => instead_of(&now.figure, earlier.map(|earlier| earlier.figure)),
     };
     let detail = if before.is_some_and(|before| before.metrics() == after.metrics()) {
         "No metric has changed either. Try a larger change, or add a fault for it to act on.".into()

@@ -11,7 +11,7 @@ pub type Summarise = fn(Comparison) -> Summary;
 /// A whole run's results, beside those of the run before it.
 #[derive(Debug, PartialEq)]
 pub struct Summary {
-    /// The words beneath the stage.
+    /// The sentence beneath the stage.
     pub sentence: Sentence,
     panes: Vec<PaneSummary>,
 }
@@ -19,7 +19,7 @@ pub struct Summary {
 #[derive(Debug, PartialEq)]
 struct PaneSummary {
     results: View,
-    /// The words for this pane alone, if the change has affected it and others too.
+    /// The sentence for this pane alone, if the change has affected it and others too.
     sentence: Option<Sentence>,
     /// The mechanism's readings at the end of the run, and those of the run before.
     readings: [Vec<(Label, f64)>; 2],
@@ -37,13 +37,13 @@ pub fn summarise(comparison: Comparison) -> Summary {
     let affected = affected_panes(comparison);
     let sentence = explain_panes(comparison, &affected);
     let summarise_pane = |pane: usize| {
-        let whole = after.labs()[pane].view();
-        let mut readings = [whole.mechanism.readings(), Vec::new()];
+        let final_view = after.labs()[pane].view();
+        let mut readings = [final_view.mechanism.readings(), Vec::new()];
         // This view is cloned in every frame, so keep only what the results need.
         let mut results = View {
-            headline: whole.headline,
-            legend: whole.legend,
-            stage: whole.stage,
+            headline: final_view.headline,
+            legend: final_view.legend,
+            stage: final_view.stage,
             ..View::default()
         };
         let is_affected = affected.contains(&pane);
@@ -76,10 +76,10 @@ impl Summary {
         self.panes.len()
     }
 
-    /// The words for a stage that shows only this pane.
+    /// The sentence for a stage that shows only this pane.
     pub fn sentence_for(&self, pane: usize) -> &Sentence {
-        let own = self.panes.get(pane).and_then(|pane| pane.sentence.as_ref());
-        own.unwrap_or(&self.sentence)
+        let pane_sentence = self.panes.get(pane).and_then(|pane| pane.sentence.as_ref());
+        pane_sentence.unwrap_or(&self.sentence)
     }
 
     /// A pane's results for the whole run, given its view at the cursor and the cursor's time.
@@ -96,8 +96,8 @@ impl Summary {
     /// A pane's view at the cursor, with the earlier run's readings added to its mechanism. Those
     /// are final readings, so this returns none until the mechanism shows its own final readings.
     pub fn mechanism(&self, pane: usize, at_cursor: &View) -> Option<View> {
-        let [own, earlier] = &self.panes[pane].readings;
-        if earlier.is_empty() || at_cursor.mechanism.readings() != *own {
+        let [final_readings, earlier] = &self.panes[pane].readings;
+        if earlier.is_empty() || at_cursor.mechanism.readings() != *final_readings {
             return None;
         }
         Some(View {

@@ -1,4 +1,4 @@
-//! Trying a first experiment as the playground would, on many seeds.
+//! Test helpers that run a first experiment as the playground would, on many seeds.
 
 use faultline_curriculum::Course;
 use faultline_run::Run;
@@ -11,7 +11,7 @@ use crate::question::Changes;
 use crate::{Comparison, Outcome, Question, explain};
 
 /// An effect has to show on the playground's own seed, and on this share of the others.
-const MOST: f64 = 0.8;
+const SEED_SHARE_MIN: f64 = 0.8;
 
 /// Two whole runs, and what the page shows of them.
 pub struct Trial {
@@ -85,9 +85,13 @@ pub fn on_most_seeds(
     change: Changes,
     shows: impl Fn(&Trial) -> bool,
 ) -> Trial {
-    let own = Trial::new(system, baseline, change, None);
-    println!("{}\n  {}", own.sentence, own.headline());
-    assert!(shows(&own), "not on its own seed: {}", own.sentence);
+    let default_trial = Trial::new(system, baseline, change, None);
+    println!("{}\n  {}", default_trial.sentence, default_trial.headline());
+    assert!(
+        shows(&default_trial),
+        "not on its own seed: {}",
+        default_trial.sentence
+    );
     let seeds: Vec<u64> = faultline_testing::seeds(10, 100).collect();
     let trials = seeds
         .iter()
@@ -97,6 +101,6 @@ pub fn on_most_seeds(
         .map(|(seed, trial)| (seed, trial.sentence))
         .collect();
     let share = 1.0 - misses.len() as f64 / seeds.len() as f64;
-    assert!(share >= MOST, "not on these seeds: {misses:#?}");
-    own
+    assert!(share >= SEED_SHARE_MIN, "not on these seeds: {misses:#?}");
+    default_trial
 }

@@ -1,4 +1,4 @@
-//! The key topics, each of which measures its own runs and has its own words for them.
+//! The key topics, each of which measures and describes the runs of its own system.
 
 mod balancing;
 mod breaker;

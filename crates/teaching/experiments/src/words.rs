@@ -1,4 +1,4 @@
-//! Reading metrics, and the turns of phrase that the topics share.
+//! Helpers that the topics share, for reading metrics and phrasing comparisons.
 
 use faultline_sim::Time;
 use faultline_systems::{Lab, MetricValue, Metrics};

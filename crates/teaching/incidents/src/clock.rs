@@ -64,13 +64,13 @@ impl Clock {
 
     /// The time of day at a moment of the run. Seconds are omitted if the clock runs fast.
     pub fn read(self, at: Time) -> String {
-        face(
+        format_time_of_day(
             self.starts + self.seconds(at.since(Time::ZERO)),
             self.scale < MINUTE,
         )
     }
 
-    /// How many whole seconds pass on it.
+    /// How many whole seconds pass on the clock during `span` of simulated time.
     pub(crate) fn seconds(self, span: Span) -> u64 {
         span.as_nanos().saturating_mul(self.scale) / 1_000_000_000
     }
@@ -87,14 +87,14 @@ impl Clock {
             .map(|tick| {
                 (
                     (tick - self.starts) as f64 / self.scale as f64,
-                    face(tick, step < MINUTE),
+                    format_time_of_day(tick, step < MINUTE),
                 )
             })
             .collect()
     }
 }
 
-fn face(seconds: u64, has_seconds: bool) -> String {
+fn format_time_of_day(seconds: u64, has_seconds: bool) -> String {
     let hour = seconds % DAY / HOUR;
     let minute = seconds % HOUR / MINUTE;
     if has_seconds {
@@ -121,7 +121,10 @@ mod tests {
 
     #[test]
     fn every_time_of_day_reads_back_and_nothing_else_is_accepted() {
-        for text in (0..DAY).step_by(61).map(|second| face(second, true)) {
+        for text in (0..DAY)
+            .step_by(61)
+            .map(|second| format_time_of_day(second, true))
+        {
             assert_eq!(Clock::new(&text, 1).unwrap().read(Time::ZERO), text);
         }
         for text in ["", "14", "24:00", "14:60", "1:2:3:4", "2:00 pm", "-1:00"] {

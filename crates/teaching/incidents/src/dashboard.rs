@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::{Incident, Shift};
 
 /// How many charts are shown together.
-const PER_TAB: usize = 2;
+const CHARTS_PER_TAB: usize = 2;
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Panel {
@@ -77,7 +77,7 @@ impl Incident {
         let mut tabs: Vec<(&str, Range<usize>)> = Vec::new();
         for (index, chart) in self.charts.iter().enumerate() {
             match tabs.last_mut() {
-                Some((_, charts)) if chart.tab.is_none() && charts.len() < PER_TAB => {
+                Some((_, charts)) if chart.tab.is_none() && charts.len() < CHARTS_PER_TAB => {
                     charts.end += 1
                 }
                 _ => tabs.push((chart.tab.as_ref().unwrap_or(&chart.title), index..index + 1)),
@@ -108,11 +108,11 @@ impl Shift {
             axis = axis.whole();
         }
         let mut chart = Chart::new(time, axis);
-        for (place, series) in panel.series.iter().enumerate() {
+        for (line_index, series) in panel.series.iter().enumerate() {
             let points = samples.iter().map(|sample| {
                 (
                     sample.at.as_secs_f64(),
-                    sample.values[index][place].unwrap_or(f64::NAN),
+                    sample.values[index][line_index].unwrap_or(f64::NAN),
                 )
             });
             let line = Line::new("", series.tone, points.collect());
@@ -158,14 +158,14 @@ impl Shift {
                 ));
             }
         }
-        let mut made = 0;
+        let mut actions_marked = 0;
         let moments = self.actions.chunk_by(|action, next| action.0 == next.0);
         for together in moments.take_while(|together| together[0].0 <= horizon) {
             let label = match together.len() {
-                1 => (made + 1).to_string(),
-                count => format!("{}\u{2013}{}", made + 1, made + count),
+                1 => (actions_marked + 1).to_string(),
+                count => format!("{}\u{2013}{}", actions_marked + 1, actions_marked + count),
             };
-            made += together.len();
+            actions_marked += together.len();
             let at = together[0].0.as_secs_f64();
             chart = chart.shade(Stretch::new(at, at, &label, Tone::Ink));
         }
@@ -175,22 +175,22 @@ impl Shift {
     /// The chart at `index` in words: each line's value at the ticks so far, and now.
     pub fn chart_in_words(&self, index: usize, now: Time) -> String {
         let panel = &self.incident.charts[index];
-        let mut words = match &*panel.unit {
+        let mut text = match &*panel.unit {
             "" | "%" => format!("{}.", panel.title),
             unit => format!("{} ({unit}).", panel.title),
         };
-        for (place, series) in panel.series.iter().enumerate() {
-            let value = |at| self.sample_at(at).values[index][place];
-            words += &format!(" {}: ", series.label);
+        for (line_index, series) in panel.series.iter().enumerate() {
+            let value = |at| self.sample_at(at).values[index][line_index];
+            text += &format!(" {}: ", series.label);
             for (second, time) in self.incident.clock.ticks(now) {
                 let at = Time::from_nanos((second * 1e9) as u64);
                 if at < now && value(at).is_some() {
-                    words += &format!("{} at {time}, ", panel.figure(value(at)));
+                    text += &format!("{} at {time}, ", panel.figure(value(at)));
                 }
             }
-            words += &format!("{} now.", panel.figure(value(now)));
+            text += &format!("{} now.", panel.figure(value(now)));
         }
-        words
+        text
     }
 
     /// The label of a line that has no value in the whole run.
@@ -200,10 +200,10 @@ impl Shift {
             .iter()
             .enumerate()
             .find_map(|(index, panel)| {
-                let is_blank = |place: &usize| {
+                let is_blank = |line_index: &usize| {
                     self.samples
                         .iter()
-                        .all(|sample| sample.values[index][*place].is_none())
+                        .all(|sample| sample.values[index][*line_index].is_none())
                 };
                 Some(&*panel.series[(0..panel.series.len()).find(is_blank)?].label)
             })

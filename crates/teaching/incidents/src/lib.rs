@@ -1,9 +1,9 @@
 //! Incidents: lessons in which the learner is on call; see `docs/goals.md`.
 //!
-//! The three acts are ordinary [goals](faultline_goals). An [`Incident`] adds the monitoring: it
-//! [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts, the timeline,
-//! the logs and the score for any moment. Since it only observes, nothing in `incident.toml` can
-//! script an outcome.
+//! An incident's three acts are ordinary [goals](faultline_goals). An [`Incident`] adds the
+//! monitoring: it [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts,
+//! the timeline, the logs and the score for any moment. Since it only observes, nothing in
+//! `incident.toml` can script an outcome.
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 

@@ -1,4 +1,5 @@
-//! The nodes' logs. They leave out faults, because no real log announces the cause.
+//! The nodes' logs in an incident. They leave out injected faults, because no real log announces
+//! the cause of an outage.
 
 use faultline_sim::{Kind, Time};
 use faultline_systems::Lab;
@@ -32,7 +33,7 @@ pub struct LogLine {
 }
 
 impl LogLine {
-    /// How serious it is.
+    /// How serious the line is.
     pub fn level(&self) -> Level {
         match &self.text {
             text if text.starts_with("ERROR") => Level::Error,
@@ -59,15 +60,15 @@ pub(crate) fn of(lab: &Lab) -> Vec<LogLine> {
 }
 
 impl Shift {
-    /// Up to `most` lines from before a moment, newest first, of one node or of all.
-    pub fn logs(&self, now: Time, node: Option<&str>, most: usize) -> Vec<LogLine> {
+    /// Up to `max_lines` lines from before a moment, newest first, of one node or of all.
+    pub fn logs(&self, now: Time, node: Option<&str>, max_lines: usize) -> Vec<LogLine> {
         let mut lines: Vec<LogLine> = Vec::new();
-        let is_wanted = |line: &&LogLine| node.is_none_or(|node| node == line.node);
-        for line in self.logs.iter().rev().filter(is_wanted) {
+        let is_from_node = |line: &&LogLine| node.is_none_or(|node| node == line.node);
+        for line in self.logs.iter().rev().filter(is_from_node) {
             let Some(at) = self.collected(line.at).filter(|at| *at <= now) else {
                 continue;
             };
-            let is_full = lines.len() == most;
+            let is_full = lines.len() == max_lines;
             match lines.iter_mut().rfind(|later| later.node == line.node) {
                 Some(later) if later.text == line.text => later.count += 1,
                 _ if is_full => break,

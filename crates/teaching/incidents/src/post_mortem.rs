@@ -60,7 +60,7 @@ impl PostMortem {
         blocks
     }
 
-    /// All of it as prose.
+    /// The whole post-mortem as prose.
     pub fn blocks(&self) -> Vec<Block> {
         let rows = self
             .timeline
@@ -78,6 +78,6 @@ impl PostMortem {
     }
 }
 
-fn text(words: &str) -> Vec<Inline> {
-    vec![Inline::Text(words.to_owned())]
+fn text(content: &str) -> Vec<Inline> {
+    vec![Inline::Text(content.to_owned())]
 }

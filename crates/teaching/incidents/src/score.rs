@@ -24,7 +24,7 @@ impl Score {
     /// The names of its [figures](Self::figures).
     pub const HEADINGS: [&str; 3] = ["Failed requests", "Lost writes", "Time to recover"];
 
-    /// Its parts in words.
+    /// The score's three figures as text.
     pub fn figures(&self) -> [String; 3] {
         let [failed, lost] = [self.failed, self.lost].map(|count| grouped(count.round() as u64));
         [
@@ -60,7 +60,8 @@ pub struct Report {
 }
 
 impl Report {
-    /// Meeting the goal counts first, then lost writes, failed requests and the time to recover.
+    /// Whether this attempt is better than `other`. Meeting the goal counts first, then lost
+    /// writes, failed requests and the time to recover.
     pub fn beats(&self, other: &Self) -> bool {
         let cost = |Self { is_won, score, .. }: &Self| {
             (

@@ -1,4 +1,5 @@
-//! One run as the monitoring sees it.
+//! A *shift* is one run of an incident, as its monitoring sees it: samples, alerts, events and
+//! logs.
 
 use faultline_goals::scope::{Memory, Scope};
 use faultline_run::{Run, TimedCommand};
@@ -15,7 +16,7 @@ use crate::{Incident, LogLine, MAX_SAMPLES, Report, Score, logs};
 pub struct Shift {
     pub(crate) incident: Incident,
     run: Run,
-    /// The first is at the run's start, and the last at its end.
+    /// The samples, of which the first is at the run's start and the last at its end.
     pub(crate) samples: Vec<Sample>,
     /// An extra sample, taken where the cursor last stopped between two regular ones.
     at_cursor: Option<Sample>,
@@ -25,8 +26,8 @@ pub struct Shift {
     pub(crate) actions: Vec<(Time, String)>,
     pub(crate) logs: Vec<LogLine>,
     alert: Option<Time>,
-    /// The learner is on call in this run, rather than watching it.
-    is_attended: bool,
+    /// Whether the learner is on call in this run, rather than watching it.
+    is_on_call: bool,
     hides_secrets: bool,
     flaw: Option<String>,
 }
@@ -107,7 +108,7 @@ impl Incident {
             actions: Vec::new(),
             logs: Vec::new(),
             alert: None,
-            is_attended: false,
+            is_on_call: false,
             hides_secrets: false,
             flaw: None,
         };
@@ -123,11 +124,11 @@ impl Incident {
             .filter(|placed| placed.at >= self.takeover);
         commands
             .filter_map(|placed| {
-                let given = lab.normal_form(&placed.text);
+                let normal_form = lab.normal_form(&placed.text);
                 let (_, label) = self
                     .actions
                     .iter()
-                    .find(|(command, _)| lab.normal_form(command) == given)?;
+                    .find(|(command, _)| lab.normal_form(command) == normal_form)?;
                 Some((
                     TimedCommand::new(placed.at.as_nanos(), placed.text),
                     (placed.at, label.clone()),
@@ -151,7 +152,7 @@ impl Shift {
         let steps = session.lesson().map_or(&[][..], |lesson| &lesson.steps);
         let mut ahead = steps.iter().skip_while(|step| step.id != session.step_id());
         self.hides_secrets = ahead.any(|step| step.id == *diagnosis);
-        self.is_attended = [diagnosis.as_str(), response].contains(&session.step_id());
+        self.is_on_call = [diagnosis.as_str(), response].contains(&session.step_id());
         // A link can make the timeline longer than the lesson's.
         let every = self
             .incident
@@ -168,7 +169,7 @@ impl Shift {
         if change.is_some() || known != Some(last) {
             // The last sample is taken again, because it may lie between two regular ones.
             self.forget(change.into_iter().chain(known).fold(last, Time::min));
-            self.sample_on(session.lab(0).clone(), Span::from_nanos(every), last);
+            self.sample_until(session.lab(0).clone(), Span::from_nanos(every), last);
             self.run = run;
         }
     }
@@ -184,7 +185,7 @@ impl Shift {
         }
     }
 
-    /// Forgets a moment and all that follows it.
+    /// Discards the samples and sightings at `from` and after it.
     fn forget(&mut self, from: Time) {
         self.samples.retain(|sample| sample.at < from);
         self.at_cursor = None;
@@ -197,7 +198,7 @@ impl Shift {
         }
     }
 
-    fn sample_on(&mut self, mut lab: Lab, every: Span, last: Time) {
+    fn sample_until(&mut self, mut lab: Lab, every: Span, last: Time) {
         let (moves, actions): (Vec<_>, _) = self.incident.actions_in(&lab).into_iter().unzip();
         let memory = Memory::from_zero(&lab);
         let next = |at: &Time| (*at < last).then(|| last.min(*at + every));
@@ -280,7 +281,7 @@ impl Shift {
     /// The latest time whose data the learner can see with the cursor at `now`. Once they are on
     /// call, rewinding hides nothing from before the takeover.
     pub(crate) fn horizon(&self, now: Time) -> Time {
-        if self.is_attended {
+        if self.is_on_call {
             now.max(self.incident.takeover)
         } else {
             now
@@ -327,7 +328,7 @@ impl Shift {
         }
         add(self.alert, EntryKind::Alert, "The alert fires.");
         add(
-            self.is_attended.then_some(self.incident.takeover),
+            self.is_on_call.then_some(self.incident.takeover),
             EntryKind::Takeover,
             "You take over.",
         );

@@ -5,7 +5,7 @@ use faultline_runtime::text::{counted, grouped};
 use faultline_view::chart::number;
 
 use super::health::failures_so_far;
-use super::load::overload_cause;
+use super::load::describe_overload_cause;
 use super::traffic::hindrance;
 use super::words::{capitalised, duration, percent, share};
 use super::{Draft, Extent, Names, Topic};
@@ -67,7 +67,7 @@ fn with_root(names: Names, draft: Draft, to: usize, root: &Root) -> Draft {
         (cause, _) => draft.then(cause),
     };
     draft.detail(match &root.problem {
-        Some(RootProblem::Overloaded(Some(cause))) => Some(overload_cause(names, cause)),
+        Some(RootProblem::Overloaded(Some(cause))) => Some(describe_overload_cause(names, cause)),
         _ => None,
     })
 }

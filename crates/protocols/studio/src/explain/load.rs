@@ -33,7 +33,7 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
     let cause = found
         .cause
         .as_ref()
-        .map(|cause| overload_cause(names, cause));
+        .map(|cause| describe_overload_cause(names, cause));
     let Some(OverloadCause::Storm(storm)) = found.cause else {
         return Draft::new(
             Topic::Overload,
@@ -69,7 +69,7 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
     draft.with_clause(&calls, ".").detail(Some(waste))
 }
 
-pub(super) fn overload_cause(names: Names, cause: &OverloadCause) -> String {
+pub(super) fn describe_overload_cause(names: Names, cause: &OverloadCause) -> String {
     let answers = |hits: f64| format!("answers only {} of reads", share(hits));
     match *cause {
         OverloadCause::Storm(storm) => format!(

@@ -15,7 +15,7 @@ pub(super) struct Names<'a>(pub &'a Design);
 impl Names<'_> {
     /// A part within a sentence.
     pub fn part(self, part: usize) -> String {
-        words::called(self.0, part)
+        words::part_name(self.0, part)
     }
 
     /// A part at the start of a sentence. A proper name keeps its own case.

@@ -6,7 +6,7 @@ use faultline_runtime::text::grouped;
 use faultline_sim::Span;
 
 /// A part within a sentence: "Shop", or "the queue" if it is the only one and has no other name.
-pub fn called(design: &Design, part: usize) -> String {
+pub fn part_name(design: &Design, part: usize) -> String {
     let kind = design.parts[part].kind;
     match design.parts[part].label() {
         label if label == kind.label() && design.parts_of(kind).count() == 1 => {
@@ -27,7 +27,7 @@ pub(crate) fn machine(design: &Design, part: usize, index: usize) -> String {
     if is_numbered(&design.parts[part]) {
         design.parts[part].machine_name(index as u32)
     } else {
-        called(design, part)
+        part_name(design, part)
     }
 }
 

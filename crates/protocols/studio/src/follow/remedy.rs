@@ -9,7 +9,7 @@ use faultline_sim::Span;
 use super::trail::{Trail, Visit};
 use crate::Studio;
 use crate::diagnosis::{Cascade, Finding, Symptom};
-use crate::explain::called;
+use crate::explain::part_name;
 use crate::message::{Failure, Outcome};
 use crate::plan::Plan;
 use crate::status::{Anomaly, AnomalyKind, LossCause, StaleCause, ZoneState};
@@ -37,7 +37,7 @@ pub(super) fn of(anomaly: &Anomaly, trail: &Trail, studio: &Studio, plan: &Plan)
         }
         AnomalyKind::Duplicate { .. } if design.parts[part].kind == Kind::Outside => {
             let keyless = design.incoming(part).filter(|index| !plan.links[*index].settings.pass_key);
-            let callers: Vec<_> = keyless.map(|index| called(design, design.connections[index].from)).collect();
+            let callers: Vec<_> = keyless.map(|index| part_name(design, design.connections[index].from)).collect();
             (!callers.is_empty()).then(|| {
                 format!("On the calls from {} to {name}, turn on “Pass on the idempotency key”. A key in your own database cannot stop a second charge there.", listed(callers, "and"))
             })
@@ -87,7 +87,7 @@ pub(super) fn of(anomaly: &Anomaly, trail: &Trail, studio: &Studio, plan: &Plan)
 
 pub(super) fn of_orphan(charge: &Visit, trail: &Trail, plan: &Plan) -> Option<String> {
     let (_, answer) = trail.finished?;
-    let provider = plan.called(charge.node);
+    let provider = plan.name_in_sentence(charge.node);
     let is_further_on =
         !plan.design.reached_from(plan.part_of(answer.by))[plan.part_of(charge.node)];
     let advice = match answer.outcome {
@@ -109,7 +109,7 @@ pub(super) fn of_obstacle(finding: &Finding, plan: &Plan) -> Option<String> {
         Finding::Cascade(Cascade {
             pool: Some(pool), ..
         }) => {
-            let [from, to] = [pool.from, pool.to].map(|part| called(design, part));
+            let [from, to] = [pool.from, pool.to].map(|part| part_name(design, part));
             Some(format!(
                 "On the connection from {from} to {to}, raise “Calls at once”. More calls then reach {to} at the same time."
             ))
@@ -118,7 +118,7 @@ pub(super) fn of_obstacle(finding: &Finding, plan: &Plan) -> Option<String> {
             if matches!(found.symptom, Symptom::Starved(_)) && design.branches(found.from) =>
         {
             let link = &plan.links[design.connection(found.from, found.to)?].settings;
-            let [from, to] = [found.from, found.to].map(|part| called(design, part));
+            let [from, to] = [found.from, found.to].map(|part| part_name(design, part));
             let trade_off = if link.optional {
                 format!("Some responses then go without {to}.")
             } else {
@@ -131,7 +131,7 @@ format!("On the connection from {from} to {to}, set “Calls at once” well bel
         }
         Finding::Stragglers(found) => {
             let link = &plan.links[design.connection(found.from, found.part)?].settings;
-            let [from, to] = [found.from, found.part].map(|part| called(design, part));
+            let [from, to] = [found.from, found.part].map(|part| part_name(design, part));
             (link.hedge_after == Span::ZERO && link.requests.has_reads()).then(|| {
 format!("On the connection from {from} to {to}, set “Hedge reads after” to a little more than most calls take. Each slower read is then sent twice.")
 })

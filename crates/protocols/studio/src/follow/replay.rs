@@ -63,7 +63,7 @@ impl Replay {
     pub fn name(&self, node: NodeId) -> Label {
         match self.run().config().kind_of(node) {
             Kind::Clients => "the client".into(),
-            _ => self.run().config().called(node).into(),
+            _ => self.run().config().name_in_sentence(node).into(),
         }
     }
 

@@ -12,7 +12,7 @@ use crate::Studio;
 use crate::diagnosis::Finding;
 use crate::disruption::{Disruption, describe_speed};
 pub(super) use crate::explain::words::capitalised;
-use crate::explain::{called, in_hindsight};
+use crate::explain::{in_hindsight, part_name};
 use crate::message::{Answer, Failure, Operation, Outcome, Request, Value};
 use crate::plan::Plan;
 use crate::status::Anomaly;
@@ -102,7 +102,7 @@ fn describe_outcome(trail: &Trail, plan: &Plan) -> String {
             None => format!("{start} still had no answer at {}.", moment(trail.now)),
         };
     };
-    let by = plan.called(answer.by);
+    let by = plan.name_in_sentence(answer.by);
     let latency = duration(at.since(began));
     match answer.outcome {
         Outcome::Failed(_) => format!(
@@ -120,7 +120,7 @@ fn describe_outcome(trail: &Trail, plan: &Plan) -> String {
 
 /// The part that a connection leads to.
 pub(super) fn callee(plan: &Plan, connection: usize) -> String {
-    called(&plan.design, plan.links[connection].to)
+    part_name(&plan.design, plan.links[connection].to)
 }
 
 /// The optional calls that the client's answer went without.
@@ -142,8 +142,8 @@ fn describe_skipped_calls(trail: &Trail, plan: &Plan) -> Option<String> {
 
 /// The clause that follows "because", for an answer that is a failure.
 pub(super) fn why_failed(answer: Answer, plan: &Plan) -> String {
-    let by = plan.called(answer.by);
-    let part = |part: u16| called(&plan.design, part.into());
+    let by = plan.name_in_sentence(answer.by);
+    let part = |part: u16| part_name(&plan.design, part.into());
     match answer.outcome {
         Outcome::Failed(Failure::CallLimit(to)) => {
             format!("the bulkhead from {by} to {} was full", part(to))
@@ -175,7 +175,7 @@ fn describe_hidden_effects(trail: &Trail, plan: &Plan) -> Option<String> {
     if let Some(charge) = trail.orphaned_charge(plan) {
         return Some(format!(
             "{} charged it all the same.",
-            plan.called(charge.node)
+            plan.name_in_sentence(charge.node)
         ));
     }
     let behind = plan.design.reached_from(plan.part_of(answer.by));
@@ -188,7 +188,7 @@ fn describe_hidden_effects(trail: &Trail, plan: &Plan) -> Option<String> {
     if answer.outcome.failure().is_some() {
         return Some(format!(
             "{} applied it all the same.",
-            plan.called(stored?.1)
+            plan.name_in_sentence(stored?.1)
         ));
     }
     if answer.outcome != Outcome::Queued {
@@ -206,7 +206,7 @@ fn describe_hidden_effects(trail: &Trail, plan: &Plan) -> Option<String> {
     Some(format!(
         "It stayed there for {} before {} stored it, at {}.",
         duration(at.since(accepted)),
-        plan.called(database),
+        plan.name_in_sentence(database),
         moment(at)
     ))
 }
@@ -225,20 +225,23 @@ pub(super) fn fault(fault: &Fault, run: &Scene<Studio>) -> String {
     let list = |group: &Vec<NodeId>| {
         group
             .iter()
-            .map(|node| plan.called(*node))
+            .map(|node| plan.name_in_sentence(*node))
             .collect::<Vec<_>>()
             .join(", ")
     };
     match *fault {
-        Fault::Crash { node } => format!("{} crashes.", plan.called(node)),
-        Fault::Pause { node } => format!("{} pauses.", plan.called(node)),
+        Fault::Crash { node } => format!("{} crashes.", plan.name_in_sentence(node)),
+        Fault::Pause { node } => format!("{} pauses.", plan.name_in_sentence(node)),
         Fault::Restart {
             node,
             empty_disk: true,
-        } => format!("{} restarts with an empty disk.", plan.called(node)),
-        Fault::Restart { node, .. } => format!("{} restarts.", plan.called(node)),
-        Fault::Resume { node } => format!("{} resumes.", plan.called(node)),
-        Fault::Slow { node, factor } => describe_speed(&plan.called(node), factor),
+        } => format!(
+            "{} restarts with an empty disk.",
+            plan.name_in_sentence(node)
+        ),
+        Fault::Restart { node, .. } => format!("{} restarts.", plan.name_in_sentence(node)),
+        Fault::Resume { node } => format!("{} resumes.", plan.name_in_sentence(node)),
+        Fault::Slow { node, factor } => describe_speed(&plan.name_in_sentence(node), factor),
         Fault::Heal => "The network heals.".into(),
         Fault::Partition { ref groups } => {
             format!(
@@ -252,8 +255,8 @@ pub(super) fn fault(fault: &Fault, run: &Scene<Studio>) -> String {
         }
         Fault::Link { from, to, change } if change.cut == Some(true) => format!(
             "The link from {} to {} is cut.",
-            plan.called(from),
-            plan.called(to)
+            plan.name_in_sentence(from),
+            plan.name_in_sentence(to)
         ),
         Fault::Loss { percent: 0.0 } => "The message loss ends.".into(),
         Fault::Loss { percent } => format!("The network starts to lose {percent}% of messages."),

@@ -40,7 +40,7 @@ impl Narrator {
                 let predicate = notice.predicate(|other| plan.name(other));
                 self.journal.tell(
                     now,
-                    capitalised(format!("{} {predicate}.", plan.called(node))),
+                    capitalised(format!("{} {predicate}.", plan.name_in_sentence(node))),
                 );
             }
             Event::Finished { request, answer } => match answer.outcome.failure() {
@@ -48,7 +48,7 @@ impl Narrator {
                     format!(
                         "{} fails, because {} {}.",
                         request_name(request),
-                        plan.called(answer.by),
+                        plan.name_in_sentence(answer.by),
                         failure_reason(failure)
                     )
                 }),

@@ -1,4 +1,5 @@
-//! Promises about calls to dependencies: those that were given up, repeated, or charged in vain.
+//! Explains broken promises about calls to dependencies: calls that were skipped or repeated, and
+//! charges for payments that failed.
 
 use faultline_design::value::number_text;
 use faultline_goals::expr::Expr;
@@ -7,12 +8,12 @@ use faultline_runtime::{Lab, Value};
 use faultline_sim::Time;
 use faultline_studio::Studio;
 use faultline_studio::diagnosis::{Diagnosis, Finding};
-use faultline_studio::explain::called;
+use faultline_studio::explain::part_name;
 use faultline_studio::follow::Subject;
 use faultline_studio::status::{ConnectionStatus, Status};
 
 use super::Blame;
-use super::data::at_peak;
+use super::data::run_when_metric_reaches;
 use super::load::window;
 use crate::measure::number;
 use crate::trial::Trial;
@@ -21,13 +22,13 @@ const ORPHANS: &str = "orphaned_charges";
 
 /// A payment that was charged, although its client was told that it had failed.
 pub(super) fn orphan(trial: &Trial, end: &Lab) -> Option<Blame> {
-    let mut struck = end.untraced();
-    struck.seek(
+    let mut at_first_fault = end.untraced();
+    at_first_fault.seek(
         trial.strikes.first().map_or(Time::ZERO, |strike| strike.at),
         u64::MAX,
     );
-    let earlier = number(&struck.metrics(), ORPHANS)?;
-    let lab = at_peak(end, ORPHANS, earlier + 1.0)?;
+    let orphans_before = number(&at_first_fault.metrics(), ORPHANS)?;
+    let lab = run_when_metric_reaches(end, ORPHANS, orphans_before + 1.0)?;
     let run = lab.scene::<Studio>();
     let first = Diagnosis::of(run)
         .findings
@@ -38,7 +39,7 @@ pub(super) fn orphan(trial: &Trial, end: &Lab) -> Option<Blame> {
         })?;
     // The audit names only the first orphaned payment. If that came before the fault, it is not
     // evidence against the fault, so name none.
-    let (payment, follow) = if earlier > 0.0 {
+    let (payment, follow) = if orphans_before > 0.0 {
         ("another payment".to_owned(), Subject::FAILED)
     } else {
         (
@@ -46,13 +47,13 @@ pub(super) fn orphan(trial: &Trial, end: &Lab) -> Option<Blame> {
             Subject::Request(first.example),
         )
     };
-    let provider = called(run.system.design(), first.part);
-    let story = format!(
+    let provider = part_name(run.system.design(), first.part);
+    let explanation = format!(
         "{provider} charged the card for {payment} but the customer was told that it had failed"
     );
     Some(Blame {
         follow: Some(follow),
-        ..Blame::at(lab.now(), story, Some(first.part))
+        ..Blame::at(lab.now(), explanation, Some(first.part))
     })
 }
 
@@ -62,7 +63,7 @@ pub(super) fn degraded(trial: &Trial, end: &Lab, condition: &Expr) -> Option<Bla
     let design = end.scene::<Studio>().system.design();
     let ends = &design.connections[index];
     let link = design.link(index);
-    let [from, to] = [ends.from, ends.to].map(|part| called(design, part));
+    let [from, to] = [ends.from, ends.to].map(|part| part_name(design, part));
     let is_refused = 2.0 * flow.refused > flow.skipped;
     let limit = counted(link.max_calls.into(), "call", "calls");
     let why = if is_refused && (link.max_calls == 0 || flow.open_breakers > 0) {
@@ -79,8 +80,8 @@ pub(super) fn degraded(trial: &Trial, end: &Lab, condition: &Expr) -> Option<Bla
     } else {
         "its calls failed".to_owned()
     };
-    let story = format!("{from} answered some requests without {to} because {why}");
-    Some(Blame::at(moment, story, Some(ends.to)))
+    let explanation = format!("{from} answered some requests without {to} because {why}");
+    Some(Blame::at(moment, explanation, Some(ends.to)))
 }
 
 /// Calls that were sent more than once.
@@ -88,17 +89,18 @@ pub(super) fn repeated(trial: &Trial, end: &Lab, condition: &Expr) -> Option<Bla
     let (moment, index, flow) = worst(trial, end, condition, |flow| flow.hedges + flow.retries)?;
     let design = end.scene::<Studio>().system.design();
     let ends = &design.connections[index];
-    let [from, to] = [ends.from, ends.to].map(|part| called(design, part));
+    let [from, to] = [ends.from, ends.to].map(|part| part_name(design, part));
     let repeats = if flow.hedges > flow.retries {
         counted(flow.hedges as u64, "was a hedge", "were hedges")
     } else {
         counted(flow.retries as u64, "was a retry", "were retries")
     };
     let calls = grouped(flow.rate as u64);
-    let story = format!("{from} made {calls} calls to {to} in one second, of which {repeats}");
+    let explanation =
+        format!("{from} made {calls} calls to {to} in one second, of which {repeats}");
     Some(Blame {
         stands_alone: true,
-        ..Blame::at(moment, story, Some(ends.to))
+        ..Blame::at(moment, explanation, Some(ends.to))
     })
 }
 
@@ -110,13 +112,13 @@ fn worst(
     amount: fn(&ConnectionStatus) -> f64,
 ) -> Option<(Time, usize, ConnectionStatus)> {
     let mut lab = end.untraced();
-    let mut most = 0.0;
+    let mut max_amount = 0.0;
     let mut found = None;
     for second in window(trial, end, condition)? {
         lab.seek(Time::from_secs(second as u64 + 1), u64::MAX);
         for (index, flow) in Status::of(lab.scene()).connections.into_iter().enumerate() {
-            if amount(&flow) > most {
-                most = amount(&flow);
+            if amount(&flow) > max_amount {
+                max_amount = amount(&flow);
                 found = Some((lab.now(), index, flow));
             }
         }

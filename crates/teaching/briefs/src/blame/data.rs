@@ -1,11 +1,11 @@
-//! Promises about the data, for which the audit has the evidence.
+//! Explains broken promises about the data, using the audit's evidence.
 
 use faultline_design::Kind;
 use faultline_runtime::Lab;
 use faultline_runtime::text::counted;
 use faultline_sim::{NodeId, Span, Time};
 use faultline_studio::Studio;
-use faultline_studio::explain::{called, cause_of};
+use faultline_studio::explain::{cause_of, part_name};
 use faultline_studio::follow::{Subject, duration};
 use faultline_studio::probe::oldest_queued;
 use faultline_studio::status::{Anomaly, AnomalyKind, LossCause, Status};
@@ -16,22 +16,22 @@ use crate::measure::number;
 
 /// The precision of the search for a stale read. The audit still holds the case this long after it
 /// happened.
-const CLOSE: Span = Span::from_millis(200);
+const SEARCH_PRECISION: Span = Span::from_millis(200);
 /// Examples after this time are preferred, because before it the picture has no rates or lag to
 /// show.
-const SETTLED: Time = Time::from_secs(2);
-const OWN_MISSED: &str = "read_your_writes_violations";
+const PREFERRED_AFTER: Time = Time::from_secs(2);
+const OWN_WRITES_METRIC: &str = "read_your_writes_violations";
 
 pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
     let earlier = match concern {
-        Some(Concern::Staleness) => at_peak(lab, "stale_age_ms_max", f64::MAX),
+        Some(Concern::Staleness) => run_when_metric_reaches(lab, "stale_age_ms_max", f64::MAX),
         Some(Concern::OwnWrites) => {
             let mut start = lab.untraced();
-            start.seek(SETTLED.min(lab.now()), u64::MAX);
-            number(&start.metrics(), OWN_MISSED)
-                .and_then(|early| at_peak(lab, OWN_MISSED, early + 1.0))
+            start.seek(PREFERRED_AFTER.min(lab.now()), u64::MAX);
+            number(&start.metrics(), OWN_WRITES_METRIC)
+                .and_then(|early| run_when_metric_reaches(lab, OWN_WRITES_METRIC, early + 1.0))
         }
-        Some(Concern::DoubleCharges) => at_peak(lab, "duplicate_charges", 1.0),
+        Some(Concern::DoubleCharges) => run_when_metric_reaches(lab, "duplicate_charges", 1.0),
         _ => None,
     };
     let run = earlier.as_ref().unwrap_or(lab).scene::<Studio>();
@@ -57,11 +57,11 @@ pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
         )
     };
     // A promise may allow some staleness, so the oldest value is the one to show.
-    let merit = |anomaly: &&Anomaly| match anomaly.kind {
+    let rank = |anomaly: &&Anomaly| match anomaly.kind {
         AnomalyKind::Stale { age, .. } if concern == Some(Concern::Staleness) => {
-            (age, anomaly.at > SETTLED)
+            (age, anomaly.at > PREFERRED_AFTER)
         }
-        AnomalyKind::Stale { .. } => (Span::ZERO, anomaly.at > SETTLED),
+        AnomalyKind::Stale { .. } => (Span::ZERO, anomaly.at > PREFERRED_AFTER),
         _ => (Span::ZERO, false),
     };
     if let Some(anomaly) = status
@@ -69,14 +69,14 @@ pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
         .iter()
         .rev()
         .filter(is_evidence)
-        .max_by_key(merit)
+        .max_by_key(rank)
     {
         return Some(Blame {
             began: anomaly.request.began,
             follow: Some(Subject::of(anomaly)),
             ..Blame::at(
                 anomaly.at,
-                story(lab, anomaly, concern),
+                describe_anomaly(lab, anomaly, concern),
                 Some(run.system.part_of(anomaly.machine)),
             )
         });
@@ -89,32 +89,32 @@ pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
                 .filter(|part| backlog(part) > 0)
                 .max_by_key(backlog)?;
             let writes = counted(backlog(&part).into(), "write was", "writes were");
-            let queue = called(design, part);
-            let story = format!("{writes} still waiting in {queue} when the run ended");
+            let queue = part_name(design, part);
+            let explanation = format!("{writes} still waiting in {queue} when the run ended");
             let mut machines = status.parts[part].machines.iter();
             let oldest = machines.find_map(|machine| oldest_queued(lab, machine.node));
             Some(Blame {
                 follow: oldest.map(Subject::Request),
-                ..Blame::at(status.now, story, Some(part))
+                ..Blame::at(status.now, explanation, Some(part))
             })
         }
         Concern::Moving => {
             let part = status.parts.iter().position(|part| part.moving.is_some())?;
-            let shard = called(design, part);
-            let story = format!("keys were still moving to {shard} when the run ended");
-            Some(Blame::at(status.now, story, Some(part)))
+            let shard = part_name(design, part);
+            let explanation = format!("keys were still moving to {shard} when the run ended");
+            Some(Blame::at(status.now, explanation, Some(part)))
         }
         _ => None,
     }
 }
 
-/// The run soon after a rising metric reached its final value, or `enough`. The audit keeps only the
+/// The run soon after a rising metric reached its final value, or `threshold`. The audit keeps only the
 /// first and the latest stale reads, so the one that matters may be gone by the end.
-pub(super) fn at_peak(end: &Lab, name: &str, enough: f64) -> Option<Lab> {
-    let peak = number(&end.metrics(), name)?.min(enough);
+pub(super) fn run_when_metric_reaches(end: &Lab, name: &str, threshold: f64) -> Option<Lab> {
+    let peak = number(&end.metrics(), name)?.min(threshold);
     let mut before = Time::ZERO;
     let mut after = end.untraced();
-    while after.now().since(before) > CLOSE {
+    while after.now().since(before) > SEARCH_PRECISION {
         let mut middle = after.untraced();
         middle.seek(Time(before.0.midpoint(after.now().0)), u64::MAX);
         if number(&middle.metrics(), name)? < peak {
@@ -132,7 +132,7 @@ fn is_double_charge(lab: &Lab, anomaly: &Anomaly) -> bool {
         && studio.design().parts[studio.part_of(anomaly.machine)].kind == Kind::Outside
 }
 
-fn story(lab: &Lab, anomaly: &Anomaly, concern: Option<Concern>) -> String {
+fn describe_anomaly(lab: &Lab, anomaly: &Anomaly, concern: Option<Concern>) -> String {
     let names = lab.node_names();
     let name = |node: NodeId| &names[node.index()];
     let machine = name(anomaly.machine);
@@ -167,7 +167,7 @@ fn story(lab: &Lab, anomaly: &Anomaly, concern: Option<Concern>) -> String {
         },
         AnomalyKind::Duplicate { .. } if is_double_charge(lab, anomaly) => {
             let studio = &lab.scene::<Studio>().system;
-            let provider = called(studio.design(), studio.part_of(anomaly.machine));
+            let provider = part_name(studio.design(), studio.part_of(anomaly.machine));
             format!("{request} was resent and {provider} charged the card a second time")
         }
         AnomalyKind::Duplicate { .. } => {

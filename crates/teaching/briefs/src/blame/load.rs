@@ -13,12 +13,12 @@ use faultline_studio::Studio;
 use faultline_studio::diagnosis::{
     AutoscalerState, Cascade, Diagnosis, Finding, Health, Hindrance, RootProblem, Symptom, Tail,
 };
-use faultline_studio::explain::{called, in_hindsight};
+use faultline_studio::explain::{in_hindsight, part_name};
 use faultline_studio::follow::{Subject, duration};
 use faultline_studio::status::{Second, Status};
 
 use super::{Blame, Concern, witness};
-use crate::measure::{metrics_in, within};
+use crate::measure::{metrics_in, subexpressions};
 use crate::trial::Trial;
 
 pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern) -> Option<Blame> {
@@ -49,7 +49,7 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
             u64::from(second.requests.saturating_sub(second.succeeded))
         }
     };
-    // Pick the first second that is two-thirds as bad as the worst, because trouble is easier to
+    // Pick the first second that is two-thirds as bad as the worst, because a problem is easier to
     // follow when it is new.
     let worst = seconds[first..].iter().map(badness).max()?;
     let index = (first..seconds.len()).find(|index| 3 * badness(&seconds[*index]) >= 2 * worst)?;
@@ -63,10 +63,11 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
         .into_iter()
         .filter(|path| path[0] == "part");
     let group = groups.filter_map(|path| design.find(path.get(1)?)).next();
-    let is_spared = group.is_some_and(|group| Status::of(run).parts[group].load.errors == 0.0);
+    let group_has_no_errors =
+        group.is_some_and(|group| Status::of(run).parts[group].load.errors == 0.0);
     let is_relevant = |finding: &&Finding| match finding {
         // A rejection delays nobody, and may be meant for another group of clients.
-        Finding::Rejection(_) => !is_slowness && !is_spared,
+        Finding::Rejection(_) => !is_slowness && !group_has_no_errors,
         // A client does not wait for its queued write.
         Finding::Backlog(backlog) => backlog.rejected.is_some(),
         Finding::Outage(outage) => outage.impact.queue().is_none(),
@@ -75,9 +76,9 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
         Finding::Timeouts(timeouts) => timeouts.cause.is_some() || trial.strikes.is_empty(),
         _ => true,
     };
-    let has_failures = !is_slowness && !is_spared && seconds[index].failed > 0;
+    let has_failures = !is_slowness && !group_has_no_errors && seconds[index].failed > 0;
     let mut stands_alone = false;
-    let (mut story, part) = diagnosis
+    let (mut explanation, part) = diagnosis
         .obstacles()
         .filter(is_relevant)
         .find_map(|finding| {
@@ -96,7 +97,7 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
                 .unwrap_or_else(|| slowness(design, &diagnosis.health)),
         });
     if let Some((_, scaler)) = diagnosis.scaler {
-        story = format!("{story}, and {}", shortfall(scaler));
+        explanation = format!("{explanation}, and {}", shortfall(scaler));
         stands_alone = true;
     }
     Some(Blame {
@@ -107,7 +108,7 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
             None if has_failures => Some(Subject::FAILED),
             None => Some(Subject::SLOW),
         },
-        ..Blame::at(lab.now(), story, part)
+        ..Blame::at(lab.now(), explanation, part)
     })
 }
 
@@ -143,7 +144,7 @@ fn late_hedge(
             let p99 = health.second.p99;
             (status.connections[index].hedges > 0.0 && (delay..delay * 2).contains(&p99)).then(
                 || {
-                    let [from, to] = [ends.from, ends.to].map(|part| called(design, part));
+                    let [from, to] = [ends.from, ends.to].map(|part| part_name(design, part));
                     let delay = number_text(Value::Span(delay));
                     let p99 = duration(p99);
                     let cause = format!("{from} waited {delay} before hedging a call to {to}");
@@ -164,8 +165,8 @@ fn shortfall(scaler: AutoscalerState) -> String {
         AutoscalerState::Starting(_, ready) => {
             format!("the next new instance was not ready until {}", time(ready))
         }
-        AutoscalerState::AtMaximum(most) => {
-            format!("the autoscaler was at its maximum of {}", instances(most))
+        AutoscalerState::AtMaximum(max) => {
+            format!("the autoscaler was at its maximum of {}", instances(max))
         }
         AutoscalerState::ScaledIn(change) => format!(
             "the autoscaler removed {} at {}",
@@ -185,13 +186,13 @@ fn shortfall(scaler: AutoscalerState) -> String {
 
 /// The seconds that can have made a condition false. There is at least one.
 pub(super) fn window(trial: &Trial, end: &Lab, condition: &Expr) -> Option<Range<usize>> {
-    let struck = trial
+    let first_fault_second = trial
         .strikes
         .first()
         .map_or(0, |strike| strike.at.as_secs_f64() as usize);
     let last = last_second(condition);
     let count = Status::of(end.scene()).seconds.len().min(last);
-    let first = first_second(condition, last).max(struck);
+    let first = first_second(condition, last).max(first_fault_second);
     Some(first.min(count.checked_sub(1)?)..count)
 }
 
@@ -223,7 +224,7 @@ fn first_second(condition: &Expr, last: usize) -> usize {
         },
         _ => None,
     };
-    within(condition)
+    subexpressions(condition)
         .into_iter()
         .filter_map(start)
         .min()
@@ -236,11 +237,11 @@ fn slowness(design: &Design, health: &Health) -> (String, Option<usize>) {
     match health.tail {
         _ if health.second.succeeded == 0 => ("requests went unanswered".to_owned(), None),
         Some(Tail::Queueing(part)) => (
-            format!("a queue built up at {} and {took}", called(design, part)),
+            format!("a queue built up at {} and {took}", part_name(design, part)),
             Some(part),
         ),
         Some(Tail::LostMessages(from, to)) => {
-            let [from, to] = [from, to].map(|part| called(design, part));
+            let [from, to] = [from, to].map(|part| part_name(design, part));
             (
                 format!("{took} while the network lost messages between {from} and {to}"),
                 None,

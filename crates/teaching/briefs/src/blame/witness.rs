@@ -1,4 +1,4 @@
-//! Choosing a request to follow when a promise is about only one group of clients.
+//! Chooses a request to follow when a promise is about only one group of clients.
 
 use faultline_runtime::Lab;
 use faultline_sim::Time;

@@ -1,4 +1,5 @@
-//! Mistakes and loopholes that come with dependencies, providers and zones.
+//! Finds the mistakes and loopholes in a brief's terms that involve dependencies, providers and
+//! zones.
 
 use faultline_design::{Item, Kind};
 use faultline_sim::{Span, Time};
@@ -34,13 +35,14 @@ impl Brief {
     pub(super) fn may_skip_calls(&self) -> bool {
         let starter = self.starter();
         (0..starter.connections.len()).any(|index| {
-            let is_open = |name| {
+            let may_change = |name| {
                 self.rules()
                     .allowed(starter, Item::Connection(index), name)
                     .is_some()
             };
-            is_open("optional")
-                || starter.link(index).optional && (is_open("timeout") || is_open("max_calls"))
+            may_change("optional")
+                || starter.link(index).optional
+                    && (may_change("timeout") || may_change("max_calls"))
         })
     }
 
@@ -88,7 +90,7 @@ impl Brief {
                 .collect()
         };
         let scenarios = terms.scenarios.iter().map(|scenario| &scenario.events[..]);
-        for own in scenarios.chain([&[][..]]) {
+        for scenario_events in scenarios.chain([&[][..]]) {
             let threats = terms.faults.iter();
             let mut others: Vec<_> = threats
                 .map(|threat| {
@@ -100,9 +102,9 @@ impl Brief {
                     )
                 })
                 .collect();
-            for event in terms.events.iter().chain(own) {
+            for event in terms.events.iter().chain(scenario_events) {
                 let until = end(event.at, event.lasts);
-                let struck = machines(event.harm, &event.parts);
+                let affected = machines(event.harm, &event.parts);
                 for &(harm, parts, from, to) in &others {
                     let shares_repair = match (event.harm, harm) {
                         // Allow overlapping partitions, because released briefs may have them. The
@@ -112,7 +114,7 @@ impl Brief {
                         | (Harm::PowerCut, Harm::PowerCut | Harm::PowerCutZone | Harm::LoseZone) => {
                             machines(harm, parts)
                                 .iter()
-                                .any(|node| struck.contains(node))
+                                .any(|node| affected.contains(node))
                         }
                         _ => event.harm.cuts_network() && harm.cuts_network(),
                     };

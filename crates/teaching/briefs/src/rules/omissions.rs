@@ -1,4 +1,4 @@
-//! Reading a design that was made outside the brief, and so may not mention what the brief fixes.
+//! Reads a design that was made outside the brief, and so may omit settings that the brief fixes.
 
 use faultline_design::{Design, DesignError};
 
@@ -27,10 +27,10 @@ impl Rules {
                 let name = parameter.spec.name;
                 let range = self.allowed(&design, item, name);
                 if !range.is_some_and(|range| admits(&range, parameter.value))
-                    && let Some(given) = self.given(&design, item).get(name)
-                    && given != parameter.value
+                    && let Some(initial) = self.initial_settings(&design, item).get(name)
+                    && initial != parameter.value
                 {
-                    supplied.push((parameter.name, given.to_string()));
+                    supplied.push((parameter.name, initial.to_string()));
                 }
             }
         }

@@ -1,7 +1,8 @@
 //! The brief's *physics*: the settings that it gives to each part and connection, including those
 //! that the learner adds.
 //!
-//! They depend only on the design's shape, so it does not matter how the learner arrived at it.
+//! These settings depend only on the design's shape, so it does not matter how the learner arrived
+//! at that shape.
 
 use faultline_design::settings::Link;
 use faultline_design::{Design, Item, Kind};
@@ -28,7 +29,7 @@ impl Rules {
                 ),
                 Item::Site => continue,
             };
-            let mut values = self.given(&after, item);
+            let mut values = self.initial_settings(&after, item);
             for (spec, value) in after.values(item).iter() {
                 // An edit may copy the learner's choices, as a new shard does from the first.
                 let is_copied = after.is_shard(part) || value != spec.kind.default_value();
@@ -52,7 +53,7 @@ impl Rules {
     }
 
     /// An item's settings before the learner changes any.
-    pub(super) fn given(&self, design: &Design, item: Item) -> Values {
+    pub(super) fn initial_settings(&self, design: &Design, item: Item) -> Values {
         let mut values = match item {
             Item::Site => return self.starter.values(item).clone(),
             Item::Part(part) => match self.origin(design, part) {
@@ -63,7 +64,7 @@ impl Rules {
                 // A connection inherits the settings of its sender's connection in the starter, so
                 // inserting a part does not repair a bad network.
                 let sender = self.origin(design, design.connections[index].from);
-                match sender.and_then(|sender| self.like(sender, design, index)) {
+                match sender.and_then(|sender| self.equivalent_connection(sender, design, index)) {
                     Some(values) => return values,
                     None => self.new_connection(design, index),
                 }
@@ -83,10 +84,10 @@ impl Rules {
     }
 
     fn new_part(&self, kind: Kind) -> Values {
-        let Some(model) = self.starter.parts_of(kind).next() else {
+        let Some(template) = self.starter.parts_of(kind).next() else {
             return Values::defaults(kind.specs());
         };
-        let mut values = self.starter.parts[model].settings.clone();
+        let mut values = self.starter.parts[template].settings.clone();
         set(&mut values, "instances", "1");
         values
     }
@@ -111,18 +112,18 @@ impl Rules {
             .iter()
             .filter(|spec| !design.is_basic(Item::Connection(index), spec.name))
         {
-            let is_kept = |value: &Value| match spec.name {
+            let is_inherited = |value: &Value| match spec.name {
                 "pass_key" | "spread" => true,
                 "fan_out" | "requests" => is_consumer && *value != Value::Choice("reads"),
                 _ => false,
             };
-            let kept = call
+            let inherited = call
                 .and_then(|call| call.settings.get(spec.name))
-                .filter(is_kept);
+                .filter(is_inherited);
             set(
                 &mut values,
                 spec.name,
-                &kept.unwrap_or(spec.kind.default_value()).to_string(),
+                &inherited.unwrap_or(spec.kind.default_value()).to_string(),
             );
         }
         values
@@ -131,7 +132,9 @@ impl Rules {
     fn usual_connection(&self, design: &Design, index: usize) -> Values {
         let ends = &design.connections[index];
         let mut models = self.starter.parts_of(design.parts[ends.from].kind);
-        if let Some(values) = models.find_map(|model| self.like(model, design, index)) {
+        if let Some(values) =
+            models.find_map(|model| self.equivalent_connection(model, design, index))
+        {
             return values;
         }
         let timeout = match [ends.from, ends.to].map(|end| design.parts[end].kind) {
@@ -139,7 +142,10 @@ impl Rules {
             [Kind::Queue, _] | [_, Kind::Queue] => None,
             _ => design
                 .incoming(ends.from)
-                .map(|call| self.given(design, Item::Connection(call)).span("timeout"))
+                .map(|call| {
+                    self.initial_settings(design, Item::Connection(call))
+                        .span("timeout")
+                })
                 .max()
                 .map(|longest| longest.to_string()),
         };
@@ -151,7 +157,12 @@ impl Rules {
     }
 
     /// The settings of the connection that does the same job for one of the starter's parts.
-    fn like(&self, sender: usize, design: &Design, index: usize) -> Option<Values> {
+    fn equivalent_connection(
+        &self,
+        sender: usize,
+        design: &Design,
+        index: usize,
+    ) -> Option<Values> {
         let starter = &self.starter;
         let to = design.connections[index].to;
         let same = self

@@ -1,23 +1,23 @@
-//! Requests must still pass through the parts that the starter sends them through.
+//! Checks that requests still pass through the parts that the starter design sends them through.
 
 use faultline_design::{Design, Kind};
 
-use super::{Rules, called};
+use super::{Rules, part_name};
 use crate::selector::counterpart;
 
 impl Rules {
     pub(super) fn check_routes(&self, design: &Design) -> Result<(), String> {
         let starter = &self.starter;
-        let kept: Vec<_> = (0..starter.parts.len())
+        let mandatory: Vec<_> = (0..starter.parts.len())
             .filter(|part| self.must_keep(*part))
             .filter_map(|part| Some((part, counterpart(starter, part, design)?)))
             .collect();
-        for &(old_group, group) in kept
+        for &(old_group, group) in mandatory
             .iter()
             .filter(|(_, part)| design.parts[*part].kind == Kind::Clients)
         {
             // Databases are exempt, because one may become a single shard of its store.
-            let required = kept.iter().filter(|(old, part)| {
+            let required = mandatory.iter().filter(|(old, part)| {
                 design.parts[*part].kind != Kind::Database && !can_avoid(starter, old_group, *old)
             });
             for &(old, part) in required {
@@ -28,10 +28,10 @@ impl Rules {
                         .iter()
                         .any(|other| design.parts[*other].kind == kind)
                 };
-                let is_shielded = has(design, group, part, Kind::Cache)
+                let is_behind_cache = has(design, group, part, Kind::Cache)
                     && !has(starter, old_group, old, Kind::Service);
-                if is_shielded || can_avoid(design, group, part) {
-                    let [group, part] = [group, part].map(|part| called(&design.parts[part]));
+                if is_behind_cache || can_avoid(design, group, part) {
+                    let [group, part] = [group, part].map(|part| part_name(&design.parts[part]));
                     return Err(format!(
                         "In this brief, every request from {group} must go through {part}."
                     ));

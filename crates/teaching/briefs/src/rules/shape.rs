@@ -4,13 +4,13 @@
 use faultline_design::settings::Calls;
 use faultline_design::{Design, Kind};
 
-use super::{Rules, called};
+use super::{Rules, part_name};
 use crate::selector::shared_behind;
 
 impl Rules {
     /// Whether a part may have several dependencies, and the design several stores.
     pub fn allows_branches(&self) -> bool {
-        !self.starter.is_chain() || self.most(Kind::Outside) > 0
+        !self.starter.is_chain() || self.max_added(Kind::Outside) > 0
     }
 
     /// Connects two parts, which in a chain redirects the first one's connection.
@@ -34,7 +34,7 @@ impl Rules {
             }
             Some(part) => format!(
                 "{} can pass its requests on to only one part",
-                called(&design.parts[part])
+                part_name(&design.parts[part])
             ),
             None => "every service needs a way to reach the data".to_owned(),
         };
@@ -45,11 +45,13 @@ impl Rules {
     /// inserted along them.
     fn check_dependencies(&self, design: &Design) -> Result<(), String> {
         let starter = &self.starter;
-        let kept =
+        let starter_parts =
             || (0..design.parts.len()).filter_map(|part| Some((self.origin(design, part)?, part)));
-        let rule = kept()
+        let rule = starter_parts()
             .find_map(|(old, part)| self.missing_call(design, old, part))
-            .or_else(|| kept().find_map(|(old, part)| self.altered_call(design, old, part)))
+            .or_else(|| {
+                starter_parts().find_map(|(old, part)| self.altered_call(design, old, part))
+            })
             .or_else(|| {
                 (0..design.parts.len()).find_map(|part| {
                     let before = self
@@ -118,10 +120,10 @@ impl Rules {
         }
         let mut order = routes.concat();
         order.retain(|to| !self.starter.parts[*to].kind.is_aside());
-        let place = |to: usize| callees.iter().position(|callee| *callee == to);
+        let position = |to: usize| callees.iter().position(|callee| *callee == to);
         let swapped = order
             .windows(2)
-            .find(|pair| place(pair[0]) > place(pair[1]))?;
+            .find(|pair| position(pair[0]) > position(pair[1]))?;
         Some(format!(
             "{caller} must call {} before {}",
             self.name(swapped[1]),
@@ -132,7 +134,7 @@ impl Rules {
     /// Describes any way in which a part's requests can reach a dependency twice, or go to a
     /// substitute instead.
     fn second_route(&self, design: &Design, part: usize, calls_before: usize) -> Option<String> {
-        let caller = called(&design.parts[part]);
+        let caller = part_name(&design.parts[part]);
         if design.parts[part].kind == Kind::Balancer
             && design.dependencies(part).count() > calls_before
         {
@@ -150,6 +152,6 @@ impl Rules {
     }
 
     fn name(&self, old: usize) -> String {
-        called(&self.starter.parts[old])
+        part_name(&self.starter.parts[old])
     }
 }

@@ -1,4 +1,4 @@
-//! How long a design can take to show the harm that a fault has done.
+//! Estimates how long a design can take to show the damage that a fault has done.
 
 use std::cmp::Reverse;
 
@@ -7,20 +7,21 @@ use faultline_design::{Connection, Design, Kind, Part};
 use faultline_runtime::Metrics;
 use faultline_sim::{Span, Time};
 
-use crate::attack::MID_MOVE;
+use crate::attack::MID_MIGRATION_DELAY;
 use crate::measure::number;
 
 /// A backoff stops growing after this many doublings.
 const DOUBLINGS_MAX: u32 = 6;
 /// The time by which a queue's machine has taken over the messages of a silent peer.
-const TAKEOVER: Span = Span::from_secs(2);
+const QUEUE_TAKEOVER_TIME: Span = Span::from_secs(2);
 
 /// The times at which parts change by themselves, each with the part: a shard is receiving its
 /// keys, a cache gains a node, or a group's surge is complete.
 pub(super) fn scheduled(design: &Design) -> Vec<(Time, usize)> {
     let moment = |(index, part): (usize, &Part)| {
         let span = |name: &str| part.settings.span(name);
-        let joins = |name: &str| (span(name) > Span::ZERO).then(|| span(name) + MID_MOVE);
+        let joins =
+            |name: &str| (span(name) > Span::ZERO).then(|| span(name) + MID_MIGRATION_DELAY);
         let after = match part.kind {
             Kind::Database if design.is_shard(index) => joins("joins_at")?,
             Kind::Cache => joins("node_joins_at")?,
@@ -36,8 +37,8 @@ pub(super) fn scheduled(design: &Design) -> Vec<(Time, usize)> {
 
 /// The longest chain of delays on any request's route. Work goes on after its caller has given up,
 /// so the last retry on one connection can begin a whole series on the next, and the delays add up.
-pub(super) fn aftermath(design: &Design, calm: &Metrics) -> Span {
-    let crossing = match design.zones() {
+pub(super) fn settling_time(design: &Design, baseline_run: &Metrics) -> Span {
+    let zone_latency = match design.zones() {
         1 => Span::ZERO,
         _ => design.site().zone_latency,
     };
@@ -50,23 +51,23 @@ pub(super) fn aftermath(design: &Design, calm: &Metrics) -> Span {
         let is_sequence = part.kind == Kind::Service
             && settings::Service::read(&part.settings).calls == Calls::Sequence;
         // A request takes only one of a router's shards, or of a queue and the call that it replaces.
-        let mut in_turn = Span::ZERO;
+        let mut sequential = Span::ZERO;
         let mut longest = Span::ZERO;
         for call in design.outgoing(index) {
             let link = design.link(call);
             let to = design.connections[call].to;
             // A message takes up to one and a half times the latency, in each direction.
-            let answered = (link.latency + crossing) * 3 + delays[to];
+            let answered = (link.latency + zone_latency) * 3 + delays[to];
             let delay = last_retry(&link) + answered.max(link.timeout) + guard_delay(&link);
             match (part.kind, design.parts[to].kind) {
-                (_, Kind::Cache) => in_turn += link.timeout,
+                (_, Kind::Cache) => sequential += link.timeout,
                 (Kind::Queue, _) => longest = longest.max(answered),
                 (_, Kind::Queue) => longest = longest.max(delay),
-                _ if is_sequence && !is_always_queued(design, call) => in_turn += delay,
+                _ if is_sequence && !is_always_queued(design, call) => sequential += delay,
                 _ => longest = longest.max(delay),
             }
         }
-        delays[index] = own_delay(part, crossing, calm) + in_turn + longest;
+        delays[index] = own_delay(part, zone_latency, baseline_run) + sequential + longest;
     }
     delays.into_iter().max().unwrap_or_default()
 }
@@ -109,11 +110,11 @@ fn guard_delay(link: &settings::Link) -> Span {
 }
 
 /// How long a part can hold a request up, or take to react to a fault.
-fn own_delay(part: &Part, crossing: Span, calm: &Metrics) -> Span {
+fn own_delay(part: &Part, zone_latency: Span, baseline_run: &Metrics) -> Span {
     let values = &part.settings;
-    let work = |each: Span, workers: u32| {
-        let waiting = number(calm, &format!("part.{}.queue", part.id())).unwrap_or(0.0);
-        each.scaled(1.0 + waiting / f64::from(workers))
+    let work = |service_time: Span, workers: u32| {
+        let waiting = number(baseline_run, &format!("part.{}.queue", part.id())).unwrap_or(0.0);
+        service_time.scaled(1.0 + waiting / f64::from(workers))
     };
     let tail = || {
         if values.read::<f64>("slow_share") > 0.0 {
@@ -137,14 +138,16 @@ fn own_delay(part: &Part, crossing: Span, calm: &Metrics) -> Span {
             if database.replicas > 0 {
                 // Even without failover, a primary that has lost its disk waits this long to lead.
                 // An election and the first copy then take a round trip each.
-                delay += database.failover_after + (database.replica_latency + crossing) * 6;
+                delay += database.failover_after + (database.replica_latency + zone_latency) * 6;
                 if database.replication == Replication::Async {
                     delay += database.replicate_every;
                 }
             }
             delay
         }
-        Kind::Queue if part.machines() > 1 => TAKEOVER + values.span("redeliver_after") * 2,
+        Kind::Queue if part.machines() > 1 => {
+            QUEUE_TAKEOVER_TIME + values.span("redeliver_after") * 2
+        }
         // The first redelivery may meet the same outage.
         Kind::Queue => values.span("redeliver_after") * 2,
         Kind::Breaker => values.span("recovery"),

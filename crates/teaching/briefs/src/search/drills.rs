@@ -1,7 +1,8 @@
 //! Drills: planned runs in which a whole zone, part or provider fails.
 //!
-//! Each has a single fault, so there is nothing to shrink. The data is judged as in any other run.
-//! The outcome of the requests is reported too, because such faults usually harm availability.
+//! Each drill has a single fault, so there is nothing to shrink. The data is checked as in any
+//! other run. The outcome of the requests is reported too, because such faults usually harm
+//! availability.
 
 use faultline_design::{Design, Kind};
 use faultline_run::RecordingRequest;
@@ -18,11 +19,11 @@ use super::fleets::Fleets;
 use super::impact::Impact;
 use super::survey::{Survey, first_moment};
 use crate::exposure::exposed_moment;
-use crate::rules::called;
+use crate::rules::part_name;
 
 const SECOND: Span = Span::from_secs(1);
 /// The end of a drill, which shows whether the design has recovered.
-const LAST_STRETCH: Span = Span::from_secs(2);
+const RECOVERY_WINDOW: Span = Span::from_secs(2);
 const SLOWDOWNS: [u64; 7] = [10, 20, 50, 100, 200, 500, 1_000];
 
 /// The settings that the drills of one search share.
@@ -41,33 +42,38 @@ pub(super) struct Setup {
 pub(super) struct Drill {
     fault: Option<Disruption>,
     at: Time,
-    /// When it is repaired, if it is.
+    /// When the fault is repaired, if it is.
     until: Option<Time>,
     /// The autoscaled service that is at its smallest when the fault strikes, if the time was
     /// chosen for that reason.
-    shrunken: Option<Shrunken>,
+    scaled_in: Option<ScaledInService>,
 }
 
 #[derive(Clone, Copy)]
-struct Shrunken {
+struct ScaledInService {
     part: usize,
     instances: usize,
     measured_until: Time,
 }
 
 /// The drills that apply to a design.
-pub(super) fn plan(design: &Design, calm: &Lab, survey: &Survey, fleets: &Fleets) -> Vec<Drill> {
+pub(super) fn plan(
+    design: &Design,
+    baseline_run: &Lab,
+    survey: &Survey,
+    fleets: &Fleets,
+) -> Vec<Drill> {
     let early = survey.early;
     let end = survey.end;
     let mut drills = Vec::new();
     let mut add = |fault, at, until| drills.push(Drill::new(Some(fault), at, until));
     let moment = |is_vulnerable: &dyn Fn(&Lab) -> bool| {
-        first_moment(calm, early..=end, is_vulnerable)
-            .or_else(|| first_moment(calm, Time::ZERO..=early, is_vulnerable))
+        first_moment(baseline_run, early..=end, is_vulnerable)
+            .or_else(|| first_moment(baseline_run, Time::ZERO..=early, is_vulnerable))
     };
     let mut zones: Vec<_> = (0..design.zones()).collect();
     zones.retain(|zone| design.zones() > 1 && !Target::Zone(*zone).machines(design).is_empty());
-    let most_at_stake = survey.all_written().max(deepest_backlog(calm));
+    let most_at_stake = survey.all_written().max(deepest_backlog(baseline_run));
     for &zone in &zones {
         add(Disruption::LoseZone(zone), most_at_stake, None);
     }
@@ -129,17 +135,17 @@ fn at_smallest_fleets(fleets: &Fleets) -> Vec<Drill> {
     let mut drills = Vec::new();
     let mut planned = Vec::new();
     for fleet in &fleets.smallest {
-        let shrunken = Shrunken {
+        let scaled_in = ScaledInService {
             part: fleet.part,
             instances: fleet.zones.len(),
             measured_until: fleet.measured_until(),
         };
         for &zone in &fleet.zones {
-            let run = (zone, fleet.at, shrunken.measured_until);
+            let run = (zone, fleet.at, scaled_in.measured_until);
             if !planned.contains(&run) {
                 planned.push(run);
                 drills.push(Drill {
-                    shrunken: Some(shrunken),
+                    scaled_in: Some(scaled_in),
                     ..Drill::new(Some(Disruption::LoseZone(zone)), fleet.at, None)
                 });
             }
@@ -149,10 +155,11 @@ fn at_smallest_fleets(fleets: &Fleets) -> Vec<Drill> {
 }
 
 /// When the most writes were waiting, if that is more than a quiet queue holds by chance.
-fn deepest_backlog(calm: &Lab) -> Time {
-    let status = Status::of(calm.scene());
+fn deepest_backlog(baseline_run: &Lab) -> Time {
+    let status = Status::of(baseline_run.scene());
     let seconds = (1..).map(Time::from_secs).zip(status.seconds.iter());
-    let deep = seconds.filter(|(_, second)| u64::from(second.backlog) >= super::timing::ENOUGH);
+    let deep =
+        seconds.filter(|(_, second)| u64::from(second.backlog) >= super::timing::CONFIRMED_MIN);
     deep.max_by_key(|(_, second)| second.backlog)
         .map_or(Time::ZERO, |(at, _)| at)
 }
@@ -185,8 +192,8 @@ fn slowdown(design: &Design, index: usize) -> f64 {
         let mut links = design.incoming(index).map(|call| design.link(call));
         links.all(|link| (work + link.latency * 2) * *factor >= link.timeout)
     };
-    let [.., most] = SLOWDOWNS;
-    SLOWDOWNS.into_iter().find(is_enough).unwrap_or(most) as f64
+    let [.., largest] = SLOWDOWNS;
+    SLOWDOWNS.into_iter().find(is_enough).unwrap_or(largest) as f64
 }
 
 /// Whether every route from the clients to a part has an optional call.
@@ -205,11 +212,11 @@ fn is_optional(design: &Design, part: usize) -> bool {
 
 /// The percentage of requests that were on time between two moments, if any was due.
 fn served_between(before: Outcomes, after: Outcomes) -> Option<f64> {
-    let all = |so_far: Outcomes| {
+    let total = |so_far: Outcomes| {
         (so_far.on_time + so_far.late + so_far.failed + so_far.waiting) as f64 + so_far.unsent
     };
     let on_time = (after.on_time - before.on_time) as f64;
-    let due = all(after) - all(before);
+    let due = total(after) - total(before);
     (due > 0.0).then(|| 100.0 * on_time / due.max(on_time))
 }
 
@@ -226,7 +233,7 @@ impl Drill {
             fault,
             at,
             until,
-            shrunken: None,
+            scaled_in: None,
         }
     }
 
@@ -244,7 +251,7 @@ impl Drill {
         commands
     }
 
-    /// The words that follow "with".
+    /// The drill's fault as a phrase that follows "with", such as "zone a lost".
     fn condition(&self, design: &Design) -> String {
         let Some(fault) = self.fault else {
             return "no fault".to_owned();
@@ -255,10 +262,10 @@ impl Drill {
                 format!("{name} {} times slower", grouped(factor as u64))
             }
             Disruption::LoseReplies(_) => format!("responses from {name} lost"),
-            Disruption::LoseZone(_) => match self.shrunken {
+            Disruption::LoseZone(_) => match self.scaled_in {
                 Some(fleet) => format!(
                     "{name} lost while {} has {}",
-                    called(&design.parts[fleet.part]),
+                    part_name(&design.parts[fleet.part]),
                     counted(fleet.instances as u64, "instance", "instances")
                 ),
                 None => format!("{name} lost"),
@@ -274,7 +281,7 @@ impl Drill {
     pub fn run(&self, setup: &Setup) -> Result<(Lab, Impact, Option<Counterexample>), String> {
         let planned = self.run_as_planned(setup)?;
         if let (Some(Disruption::LoseZone(zone)), None, None) =
-            (self.fault, self.shrunken, &planned.2)
+            (self.fault, self.scaled_in, &planned.2)
             && setup.properties.contains(&"no_lost_writes")
             && let Some(at) = exposed_moment(
                 &setup.start()?,
@@ -300,18 +307,18 @@ impl Drill {
                 .map_err(|why| why.to_string())?;
         }
         // Nothing is answered during a power cut, so what matters is the recovery.
-        let measured_until = self.shrunken.map(|fleet| fleet.measured_until);
+        let measured_until = self.scaled_in.map(|fleet| fleet.measured_until);
         let until = match (self.fault, self.until.or(measured_until)) {
             (Some(Disruption::PowerCut(_)), _) | (_, None) => setup.end,
             (_, Some(until)) => until.min(setup.end),
         };
         let moments = [
             self.at,
-            (until - LAST_STRETCH).max(self.at),
+            (until - RECOVERY_WINDOW).max(self.at),
             until,
             setup.end,
         ];
-        let [struck, settled, last, _] = moments.map(|at| {
+        let [at_fault, at_window_start, at_end, _] = moments.map(|at| {
             lab.seek(at, setup.events_max.saturating_sub(lab.events()));
             Studio::outcomes(lab.scene())
         });
@@ -321,8 +328,8 @@ impl Drill {
             commands: commands.clone(),
             from_s: self.at.as_secs_f64(),
             until_s: until.as_secs_f64(),
-            served_percent: served_between(struck, last),
-            final_served_percent: served_between(settled, last),
+            served_percent: served_between(at_fault, at_end),
+            final_served_percent: served_between(at_window_start, at_end),
             orphaned_charges: Status::of(lab.scene()).totals.orphaned_charges,
             should_tolerate: match self.fault {
                 Some(Disruption::LoseZone(_) | Disruption::IsolateZone(_)) => true,

@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use super::Impact;
 use crate::announcement::seconds;
 
-/// How a search stands.
+/// The state of a search so far.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Findings {
-    /// Its runs, and any counterexample.
+    /// The search's runs, and any counterexample.
     pub explored: Explored,
     /// How long each run lasts.
     pub run_length: Span,
@@ -61,24 +61,25 @@ pub enum Doubt {
     NoDatabase,
     /// A run without faults confirms too few writes and payments while faults may strike.
     FewWrites,
-    /// It confirms too few payments from some group of clients.
+    /// A run without faults confirms too few payments from some group of clients.
     FewPayments,
-    /// Its users seldom read what they have written.
+    /// The design's users seldom read what they have written.
     FewOwnReads,
-    /// It confirms writes, but none reaches a database.
+    /// The design confirms writes, but none reaches a database.
     NothingStored,
-    /// It confirms writes that no connection carries to a store.
+    /// The design confirms writes that no connection carries to a store.
     Unstored,
-    /// It promises that users read their own writes, but some go to a store that reads do not consult.
+    /// The design promises that users read their own writes, but some go to a store that reads do
+    /// not consult.
     Misdirected,
     /// The runs end before the design's delays do.
     TooShort {
         /// A length that would do.
         needed: Span,
     },
-    /// They end while a shard still waits for its keys.
+    /// The runs end while a shard still waits for its keys.
     StillMoving,
-    /// This many of them reached their limit of events.
+    /// This many runs reached their limit of events.
     CutShort(u64),
     /// The search was stopped before it had made its planned runs.
     Unfinished,
@@ -104,7 +105,8 @@ pub(super) enum Omission {
 }
 
 impl Findings {
-    /// Whether it has its smallest counterexample, or has made enough runs without finding one.
+    /// Whether the search has its smallest counterexample, or has made enough runs without finding
+    /// one.
     pub fn is_complete(&self) -> bool {
         match self.explored.found {
             Some(_) => self.explored.is_over,
@@ -121,7 +123,7 @@ impl Findings {
         }
     }
 
-    /// Why it is inconclusive; nothing if it is not.
+    /// Why the search is inconclusive; empty if it is not.
     pub fn doubts(&self) -> Vec<Doubt> {
         if self.explored.found.is_some() {
             return Vec::new();
@@ -205,13 +207,13 @@ impl Findings {
     /// Two sentences: one on what was tested, and one on what was not.
     pub fn extent(&self) -> [String; 2] {
         // After the drills and the run without faults, the runs cycle through the kinds of fault.
-        let turns = (self.explored.runs as usize).saturating_sub(self.drills.len() + 1);
+        let fault_runs = (self.explored.runs as usize).saturating_sub(self.drills.len() + 1);
         let has_disks = !self.doubts.contains(&Doubt::NoDatabase)
             && !self.omissions.contains(&Omission::NoDatabase);
         let tried = self
             .faults
             .iter()
-            .take(turns)
+            .take(fault_runs)
             .filter_map(|kind| match kind {
                 FaultKind::Crash => Some("crashes"),
                 FaultKind::Partition => Some("partitions"),
@@ -284,9 +286,13 @@ impl Findings {
         if !self.faults.contains(&FaultKind::Empty) {
             all.push("a lost disk".to_owned());
         }
-        let left = self.planned_runs.saturating_sub(self.explored.runs);
-        if left > 0 && self.conclusion() == Conclusion::Passed {
-            all.push(counted(left, "more planned fault", "more planned faults"));
+        let remaining = self.planned_runs.saturating_sub(self.explored.runs);
+        if remaining > 0 && self.conclusion() == Conclusion::Passed {
+            all.push(counted(
+                remaining,
+                "more planned fault",
+                "more planned faults",
+            ));
         }
         all
     }

@@ -1,4 +1,5 @@
-//! When each autoscaled service has the fewest instances, and so can least afford to lose a zone.
+//! Finds when each autoscaled service has the fewest instances, and so can least afford to lose a
+//! zone. A *fleet* is a service's instances at one moment.
 
 use faultline_design::settings::Service;
 use faultline_design::{Design, Kind};
@@ -11,14 +12,14 @@ use super::delays::scheduled;
 /// When the instances are first counted. An autoscaler acts on whole seconds, so counts and faults
 /// fall between them.
 const FIRST_COUNT: Time = Time::from_millis(1_500);
-const COUNT_EVERY: Span = Span::from_secs(1);
+const COUNT_INTERVAL: Span = Span::from_secs(1);
 /// A change in traffic takes this long to fill an autoscaler's average.
-const AVERAGING: Span = Span::from_secs(4);
+const AVERAGING_TIME: Span = Span::from_secs(4);
 /// How many scaling steps to allow for. The first after a surge may be a partial one, because the
 /// average still includes the surge.
-const STEPS: u64 = 2;
+const SCALING_STEPS: u64 = 2;
 /// How long an ordinary failover may take. A shorter outage is not blamed on the autoscaler.
-const RECOVERY: Span = Span::from_secs(8);
+const FAILOVER_TIME_MAX: Span = Span::from_secs(8);
 
 /// An autoscaled service at one moment.
 #[derive(Clone)]
@@ -57,7 +58,7 @@ impl Fleet {
             zones: serving.filter_map(|machine| machine.zone).collect(),
             replacement: cooldown_end.max(status.now).since(status.now) + settings.startup,
             has_just_shrunk: scaling.last_change.is_some_and(|change| {
-                change.to < change.from && status.now.since(change.at) < COUNT_EVERY
+                change.to < change.from && status.now.since(change.at) < COUNT_INTERVAL
             }),
             is_at_minimum: scaling.serving <= scaling.min,
         }
@@ -71,12 +72,12 @@ impl Fleet {
 
     /// The earliest end of a run that shows whether an outage outlasts a failover.
     pub fn earliest_end(&self) -> Time {
-        self.at + RECOVERY
+        self.at + FAILOVER_TIME_MAX
     }
 
     /// When to stop measuring, so that a replacement which comes in the end cannot hide an outage.
     pub fn measured_until(&self) -> Time {
-        self.at + self.replacement.max(RECOVERY)
+        self.at + self.replacement.max(FAILOVER_TIME_MAX)
     }
 }
 
@@ -85,7 +86,7 @@ impl Fleets {
     /// near to a time as the search's limits allow, and returns where that is.
     pub fn watch(
         design: &Design,
-        calm: &mut Lab,
+        baseline_run: &mut Lab,
         advance: &dyn Fn(&mut Lab, Time) -> Time,
     ) -> Self {
         let mut parts: Vec<_> = design.parts_of(Kind::Service).collect();
@@ -95,11 +96,12 @@ impl Fleets {
             return Self::default();
         };
         let changes = scheduled(design).into_iter().map(|(at, _)| at);
-        let settled = changes.max().unwrap_or(Time::ZERO) + (cooldown + AVERAGING) * STEPS;
+        let settled =
+            changes.max().unwrap_or(Time::ZERO) + (cooldown + AVERAGING_TIME) * SCALING_STEPS;
         let mut smallest = Vec::<Fleet>::new();
         let mut at = FIRST_COUNT;
-        while at <= settled && advance(calm, at) == at {
-            let status = Status::of(calm.scene());
+        while at <= settled && advance(baseline_run, at) == at {
+            let status = Status::of(baseline_run.scene());
             for &part in &parts {
                 let Some(scaling) = status.parts[part].scaling else {
                     continue;
@@ -111,7 +113,7 @@ impl Fleets {
                     None => smallest.push(fleet),
                 }
             }
-            at += COUNT_EVERY;
+            at += COUNT_INTERVAL;
         }
         Self {
             may_shrink_further: at <= settled && smallest.iter().any(|fleet| !fleet.is_at_minimum),

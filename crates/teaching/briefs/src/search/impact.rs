@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Findings;
 
 /// A difference of fewer percentage points is not worth a remark.
-const NOTABLE: f64 = 5.0;
+const NOTABLE_PERCENTAGE_POINTS: f64 = 5.0;
 
 /// The effect of one drill on the clients' requests.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -41,47 +41,48 @@ impl Impact {
     /// of 100%.
     pub fn shares(&self) -> [(String, bool); 2] {
         [self.served_percent, self.final_served_percent].map(|share| match share {
-            Some(share) => (percent(share), share <= 100.0 - NOTABLE),
+            Some(share) => (percent(share), share <= 100.0 - NOTABLE_PERCENTAGE_POINTS),
             None => ("\u{2013}".to_owned(), false),
         })
     }
 
     /// Such as "82% with zone a lost (100% by the end)".
-    fn words(&self) -> Option<String> {
+    fn describe(&self) -> Option<String> {
         let served = self.served_percent?;
         let last = self
             .final_served_percent
-            .filter(|last| (last - served).abs() >= NOTABLE);
-        let mut words = format!("{} with {}", percent(served), self.condition);
-        words.extend(last.map(|last| format!(" ({} by the end)", percent(last))));
+            .filter(|last| (last - served).abs() >= NOTABLE_PERCENTAGE_POINTS);
+        let mut text = format!("{} with {}", percent(served), self.condition);
+        text.extend(last.map(|last| format!(" ({} by the end)", percent(last))));
         if self.orphaned_charges > 0 {
             let payments = counted(self.orphaned_charges, "payment was", "payments were");
-            words += &format!("; {payments} charged but reported as failed");
+            text += &format!("; {payments} charged but reported as failed");
         }
-        Some(words)
+        Some(text)
     }
 }
 
 impl Findings {
     /// The share of requests that were answered on time in each drill, as a phrase.
     pub fn served(&self) -> Vec<String> {
-        self.drills.iter().filter_map(Impact::words).collect()
+        self.drills.iter().filter_map(Impact::describe).collect()
     }
 
     /// The worst outage that the design should have tolerated, which a pass must not hide.
     pub fn warning(&self) -> Option<String> {
-        let (calm, others) = self.drills.split_first()?;
-        let usual = calm.served_percent.unwrap_or(100.0);
-        if usual <= 100.0 - NOTABLE {
+        let (baseline, others) = self.drills.split_first()?;
+        let usual = baseline.served_percent.unwrap_or(100.0);
+        if usual <= 100.0 - NOTABLE_PERCENTAGE_POINTS {
             return Some(format!(
                 "Warning: even with no fault, only {} of requests were answered on time.",
                 percent(usual)
             ));
         }
-        let usual = usual.min(calm.final_served_percent.unwrap_or(usual));
+        let usual = usual.min(baseline.final_served_percent.unwrap_or(usual));
         let outages = others.iter().filter_map(|drill| {
             let served = drill.final_served_percent.or(drill.served_percent)?;
-            (drill.should_tolerate && served <= usual - NOTABLE).then_some((drill, served))
+            (drill.should_tolerate && served <= usual - NOTABLE_PERCENTAGE_POINTS)
+                .then_some((drill, served))
         });
         let (drill, served) = outages.min_by_key(|(_, served)| *served as u32)?;
         Some(format!(

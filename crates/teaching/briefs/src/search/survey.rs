@@ -36,18 +36,18 @@ pub(super) struct Survey<'a> {
 }
 
 impl<'a> Survey<'a> {
-    pub fn of(design: &'a Design, calm: &Lab, end: Time) -> Self {
+    pub fn of(design: &'a Design, baseline_run: &Lab, end: Time) -> Self {
         let early = Time(end.0 / 5);
         let write = |part: usize| {
             let primary = machines(design, part)[0];
-            let found = next_write(calm, primary, early..=end, None)
-                .or_else(|| next_write(calm, primary, Time::ZERO..=early, None));
+            let found = next_write(baseline_run, primary, early..=end, None)
+                .or_else(|| next_write(baseline_run, primary, Time::ZERO..=early, None));
             (part, found)
         };
         let payment = |store: usize| {
             senders(design, "payments").next()?;
             let at = match design.parts[store].kind {
-                Kind::Outside => first_moment(calm, early..=end, &|lab| {
+                Kind::Outside => first_moment(baseline_run, early..=end, &|lab| {
                     design.incoming(store).any(|call| is_charging(lab, call))
                 }),
                 _ => design
@@ -55,7 +55,7 @@ impl<'a> Survey<'a> {
                     .filter(|part| design.store_of(*part) == Some(store))
                     .find_map(|part| {
                         next_write(
-                            calm,
+                            baseline_run,
                             machines(design, part)[0],
                             early..=end,
                             Some(Operation::Payment),
@@ -94,7 +94,7 @@ impl<'a> Survey<'a> {
     /// The planned fault schedules: first none, and then one of each kind in rotation, so that even
     /// a short search tries every kind.
     pub fn schedules(&self, kinds: &[FaultKind], wipes_queues: bool) -> Vec<Schedule> {
-        let mut turns: Vec<(usize, Schedule)> = vec![(0, Vec::new())];
+        let mut ranked: Vec<(usize, Schedule)> = vec![(0, Vec::new())];
         for kind in kinds {
             let schedules = match kind {
                 FaultKind::Crash => self.crashes(),
@@ -121,10 +121,10 @@ impl<'a> Survey<'a> {
                 FaultKind::Offset => self
                     .outages(|node| [3_000_000_000, 0].map(|nanos| Fault::Offset { node, nanos })),
             };
-            turns.extend(schedules.into_iter().enumerate());
+            ranked.extend(schedules.into_iter().enumerate());
         }
-        turns.sort_by_key(|(turn, _)| *turn);
-        turns.into_iter().map(|(_, schedule)| schedule).collect()
+        ranked.sort_by_key(|(rank, _)| *rank);
+        ranked.into_iter().map(|(_, schedule)| schedule).collect()
     }
 
     /// One machine for each role that a part has.
@@ -203,7 +203,7 @@ impl<'a> Survey<'a> {
             // Also start the fault just before a payment, because a retry budget or a breaker soon
             // stops the retries.
             let reached = self.design.reached_from(connection.to);
-            let is_concerned = |store: usize| {
+            let is_affected = |store: usize| {
                 self.payments.len() == 1
                     || reached[store]
                     || self.design.store_of(connection.to) == Some(store)
@@ -211,7 +211,7 @@ impl<'a> Survey<'a> {
             let payments = self
                 .payments
                 .iter()
-                .filter(|(store, _)| is_concerned(*store));
+                .filter(|(store, _)| is_affected(*store));
             for at in [self.early].into_iter().chain(payments.map(|(_, at)| *at)) {
                 let timed = cuts.iter().map(|cut| (at, cut.clone()));
                 schedules.push(timed.chain([(self.end, Fault::Heal)]).collect());
@@ -258,23 +258,23 @@ fn machines(design: &Design, part: usize) -> Vec<NodeId> {
 }
 
 fn next_write(
-    calm: &Lab,
+    baseline_run: &Lab,
     primary: NodeId,
     during: RangeInclusive<Time>,
     only: Option<Operation>,
 ) -> Option<Time> {
-    first_moment(calm, during, &|lab| {
+    first_moment(baseline_run, during, &|lab| {
         write_in_progress(lab, primary).is_some_and(|found| only.is_none_or(|only| only == found))
     })
 }
 
 /// The first instant within a stretch of a run at which something holds.
 pub(super) fn first_moment(
-    calm: &Lab,
+    baseline_run: &Lab,
     during: RangeInclusive<Time>,
     holds: &dyn Fn(&Lab) -> bool,
 ) -> Option<Time> {
-    let mut lab = calm.untraced();
+    let mut lab = baseline_run.untraced();
     lab.seek(*during.start(), u64::MAX);
     while lab.next_time().is_some_and(|next| next <= *during.end()) && lab.step() {
         if holds(&lab) {

@@ -1,4 +1,5 @@
-//! How long a design's runs last: first a time for faults, and then one for their consequences.
+//! Chooses how long a design's runs last: first a period for faults, and then one for their
+//! consequences.
 
 use faultline_design::Design;
 use faultline_runtime::Lab;
@@ -10,13 +11,13 @@ use super::{Doubt, delays, fewest_payments, senders};
 use crate::measure::number;
 
 /// A run must confirm this many writes, or payments, before a pass says anything about them.
-pub(super) const ENOUGH: u64 = 10;
+pub(super) const CONFIRMED_MIN: u64 = 10;
 
 const SECOND: Span = Span::from_secs(1);
 /// The minimum time for faults after the last change that the design has scheduled.
 const FAULTS_MIN: Span = Span::from_secs(2);
 /// How many times the period for faults may be doubled, to wait for sparse traffic or moving keys.
-const EXTENSIONS: u32 = 5;
+const DOUBLINGS_MAX: u32 = 5;
 /// A run without faults ends at this time, or after `EVENTS_MAX` events.
 const END_MAX: Time = Time::from_secs(30 * 60);
 const EVENTS_MAX: u64 = 1_000_000;
@@ -36,82 +37,96 @@ pub(super) struct Timing {
 }
 
 impl Timing {
-    /// Chooses the timing by running `calm`, a run without faults. `usual` is the default time at
+    /// Chooses the timing by running `baseline_run`, a run without faults. `default_faults_end` is the default time at
     /// which faults end, which is extended if necessary.
-    pub fn fit(design: &Design, calm: &mut Lab, usual: Time, chosen: Option<Time>) -> Self {
-        let mut wanted = usual;
-        for extension in 0..=EXTENSIONS {
-            let time = Time(usual.0 << extension);
-            let is_reached = advance(calm, time, chosen) == time;
-            if has_enough_traffic(design, calm) && !is_moving(calm) {
-                wanted = time;
+    pub fn fit(
+        design: &Design,
+        baseline_run: &mut Lab,
+        default_faults_end: Time,
+        user_end: Option<Time>,
+    ) -> Self {
+        let mut desired_faults_end = default_faults_end;
+        for extension in 0..=DOUBLINGS_MAX {
+            let time = Time(default_faults_end.0 << extension);
+            let is_reached = advance(baseline_run, time, user_end) == time;
+            if has_enough_traffic(design, baseline_run) && !is_moving(baseline_run) {
+                desired_faults_end = time;
                 break;
             }
             if !is_reached {
                 break;
             }
         }
-        let mut fleets = Fleets::watch(design, calm, &|lab, to| advance(lab, to, chosen));
+        let mut fleets = Fleets::watch(design, baseline_run, &|lab, to| advance(lab, to, user_end));
         for fleet in &fleets.smallest {
-            wanted = wanted.max(Time(fleet.earliest_end().0.next_multiple_of(SECOND.0)));
+            desired_faults_end =
+                desired_faults_end.max(Time(fleet.earliest_end().0.next_multiple_of(SECOND.0)));
         }
-        advance(calm, wanted, chosen);
-        let aftermath = delays::aftermath(design, &calm.metrics());
-        let aftermath = Span(aftermath.0.next_multiple_of(SECOND.0));
-        let end = advance(calm, chosen.unwrap_or(wanted + aftermath), chosen);
+        advance(baseline_run, desired_faults_end, user_end);
+        let settling_time = delays::settling_time(design, &baseline_run.metrics());
+        let settling_time = Span(settling_time.0.next_multiple_of(SECOND.0));
+        let end = advance(
+            baseline_run,
+            user_end.unwrap_or(desired_faults_end + settling_time),
+            user_end,
+        );
 
         let last = delays::scheduled(design)
             .into_iter()
             .map(|(at, _)| at)
             .max();
-        let (faults_end, doubt) = if end >= last.unwrap_or(Time::ZERO) + FAULTS_MIN + aftermath {
+        let (faults_end, doubt) = if end >= last.unwrap_or(Time::ZERO) + FAULTS_MIN + settling_time
+        {
             (
-                end - aftermath,
-                is_moving(calm).then_some(Doubt::StillMoving),
+                end - settling_time,
+                is_moving(baseline_run).then_some(Doubt::StillMoving),
             )
         } else {
-            let needed = (wanted + aftermath).since(Time::ZERO);
-            (wanted.min(end), Some(Doubt::TooShort { needed }))
+            let needed = (desired_faults_end + settling_time).since(Time::ZERO);
+            (
+                desired_faults_end.min(end),
+                Some(Doubt::TooShort { needed }),
+            )
         };
         fleets.fit_within(end);
         Self {
             fleets,
             faults_end,
             end,
-            events: calm.events(),
+            events: baseline_run.events(),
             doubt,
         }
     }
 }
 
 /// Advances a run as near to `to` as the limits allow, and returns the time reached.
-fn advance(calm: &mut Lab, to: Time, chosen: Option<Time>) -> Time {
-    let to = to.min(chosen.unwrap_or(END_MAX));
-    if to < calm.now() {
-        calm.seek(to, u64::MAX);
+fn advance(baseline_run: &mut Lab, to: Time, user_end: Option<Time>) -> Time {
+    let to = to.min(user_end.unwrap_or(END_MAX));
+    if to < baseline_run.now() {
+        baseline_run.seek(to, u64::MAX);
     }
-    while calm.now() < to {
-        let allowed = if chosen.is_some() || calm.now() < END_ASSURED {
+    while baseline_run.now() < to {
+        let allowed = if user_end.is_some() || baseline_run.now() < END_ASSURED {
             ASSURED_EVENTS_MAX
         } else {
             EVENTS_MAX
         };
-        if calm.events() >= allowed {
+        if baseline_run.events() >= allowed {
             break;
         }
-        calm.seek(to.min(calm.now() + SECOND), u64::MAX);
+        baseline_run.seek(to.min(baseline_run.now() + SECOND), u64::MAX);
     }
-    calm.now()
+    baseline_run.now()
 }
 
-fn has_enough_traffic(design: &Design, calm: &Lab) -> bool {
-    let confirmed = Confirmed::of(calm);
+fn has_enough_traffic(design: &Design, baseline_run: &Lab) -> bool {
+    let confirmed = Confirmed::of(baseline_run);
     match fewest_payments(design, &confirmed) {
-        Some(payments) => payments >= ENOUGH,
-        None => confirmed.writes >= ENOUGH || senders(design, "writes").next().is_none(),
+        Some(payments) => payments >= CONFIRMED_MIN,
+        None => confirmed.writes >= CONFIRMED_MIN || senders(design, "writes").next().is_none(),
     }
 }
 
-fn is_moving(calm: &Lab) -> bool {
-    number(&calm.metrics(), "shards_moving").is_some_and(|shards| shards > 0.0)
+fn is_moving(baseline_run: &Lab) -> bool {
+    number(&baseline_run.metrics(), "shards_moving").is_some_and(|shards| shards > 0.0)
 }

@@ -5,7 +5,7 @@ use faultline_sim::Span;
 use faultline_systems::text::{capitalised, counted};
 use faultline_systems::{Lab, bully, gossip};
 
-use super::catalogue::{BURST, is_down, numbered};
+use super::catalogue::{BURST_REQUESTS, is_down, numbered_nodes};
 use super::{Demo, Move};
 use crate::topics;
 use crate::words::{Readings, instead_of};
@@ -13,18 +13,22 @@ use crate::words::{Readings, instead_of};
 /// The type of [`answer`], which a page loads on demand.
 pub type Answerer = fn(&Demo, &Move, &Lab, &Lab) -> Option<String>;
 
-/// A move's effect is judged after this many reads and writes.
+/// In the quorum demonstration, a move's effect is described after this many reads and writes.
 const QUORUM_REQUESTS: u64 = 4;
 /// How long to wait after a move for any election that it caused to finish.
 const ELECTION_WAIT: Span = Span::from_secs(2);
 /// How long to wait for the nodes to agree. This covers several rounds of pings, so nodes that
 /// still disagree are not about to agree.
-const DIVISION_WAIT: Span = Span::from_secs(12);
+const AGREEMENT_WAIT: Span = Span::from_secs(12);
 
 /// Describes a move's effect by comparing the run `now` with its state just `before` the move; none
 /// until the effect can be seen.
-pub fn answer(demo: &Demo, made: &Move, before: &Lab, now: &Lab) -> Option<String> {
-    let change = Change { made, before, now };
+pub fn answer(demo: &Demo, last_move: &Move, before: &Lab, now: &Lab) -> Option<String> {
+    let change = Change {
+        last_move,
+        before,
+        now,
+    };
     let clause = match demo.system {
         "service" => change.server_share(),
         "rate-limit" => change.burst(),
@@ -38,7 +42,7 @@ pub fn answer(demo: &Demo, made: &Move, before: &Lab, now: &Lab) -> Option<Strin
 }
 
 struct Change<'a> {
-    made: &'a Move,
+    last_move: &'a Move,
     before: &'a Lab,
     now: &'a Lab,
 }
@@ -56,10 +60,10 @@ impl Change<'_> {
 
     /// The node that the command names.
     fn node(&self) -> &str {
-        self.made.command.split(' ').nth(1).unwrap_or_default()
+        self.last_move.command.split(' ').nth(1).unwrap_or_default()
     }
 
-    /// The playground's own words for the run.
+    /// The main effect, as the system's playground would describe it.
     fn effect(&self, system: &str) -> Option<String> {
         Some(topics::of(system)?.finding(self.now, None).effect)
     }
@@ -91,7 +95,7 @@ impl Change<'_> {
         let [passed, rejected] = ["allowed", "rejected"].map(|name| self.added(&metric(name)));
         Some(match passed {
             // The user's other requests cannot be distinguished from those of the burst.
-            _ if passed + rejected != BURST => {
+            _ if passed + rejected != BURST_REQUESTS => {
                 format!(
                     "the bucket runs out of tokens, and rejects {rejected} of this user\u{2019}s last {} requests",
                     passed + rejected
@@ -117,7 +121,7 @@ impl Change<'_> {
         if ok + failed < QUORUM_REQUESTS {
             return None;
         }
-        let nodes = numbered(self.now);
+        let nodes = numbered_nodes(self.now);
         let up = nodes.iter().filter(|node| !is_down(self.now, node)).count();
         // Require at least two results, because a request that was in flight during the move may
         // have succeeded or failed.
@@ -142,12 +146,12 @@ impl Change<'_> {
         let Some(leader) = now.leader else {
             return (up == 0).then(|| "no node is left to lead".to_owned());
         };
-        let nodes = numbered(self.now);
+        let nodes = numbered_nodes(self.now);
         let highest = nodes.iter().rfind(|node| !is_down(self.now, node))?;
         let is_agreed = readings.count("leaders") == 1 && readings.count("followers") == up;
         if !is_agreed || *highest != leader.to_string() {
             // Announcements that cross can leave the nodes divided for good.
-            return (self.elapsed() >= DIVISION_WAIT)
+            return (self.elapsed() >= AGREEMENT_WAIT)
                 .then(|| "the nodes now disagree about who leads".to_owned());
         }
         if before.leader == now.leader {
@@ -167,7 +171,7 @@ impl Change<'_> {
 
     fn breaker(&self) -> Option<String> {
         let [before, now] = [self.before, self.now].map(|lab| Readings::of(lab).text("state"));
-        if self.made.command == "fail" {
+        if self.last_move.command == "fail" {
             if now != "open" || self.added("spared") == 0 {
                 return None;
             }

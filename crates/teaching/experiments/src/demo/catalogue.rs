@@ -9,13 +9,13 @@ use crate::question::Changes;
 use crate::words::Readings;
 
 /// A slow server's speed, as the command `size` takes it.
-const SLOW: &str = "0.25";
+const SLOW_SERVER_SIZE: &str = "0.25";
 /// The requests in a burst, which is more than a bucket holds.
-pub(super) const BURST: u64 = 12;
+pub(super) const BURST_REQUESTS: u64 = 12;
 /// The sizes of the ring at which the picture and its sentence stay clear.
 const RING_NODES: std::ops::RangeInclusive<usize> = 2..=6;
 
-/// In the order of the course.
+/// Every demonstration, in the order of the course.
 pub static DEMOS: [Demo; 7] = [
     Demo {
         title: "Load balancing",
@@ -36,7 +36,9 @@ pub static DEMOS: [Demo; 7] = [
             ("timeout", "1m"),
         ]),
         suggest: |lab| {
-            let slow = numbered(lab).into_iter().find(|node| is_slow(lab, node));
+            let slow = numbered_nodes(lab)
+                .into_iter()
+                .find(|node| is_slow(lab, node));
             resize(lab, slow.as_deref().unwrap_or("2"))
         },
         on_node: |lab, node| is_numbered(node).then(|| resize(lab, node)),
@@ -92,7 +94,7 @@ pub static DEMOS: [Demo; 7] = [
         hidden: &["availability", "rule"],
         setup: Changes::params(&[("scenario", "workload"), ("timeout", "500ms")]),
         suggest: |lab| {
-            let nodes = numbered(lab);
+            let nodes = numbered_nodes(lab);
             let down = nodes.iter().filter(|node| is_down(lab, node)).count();
             // Suggest crashing nodes until the quorum is lost, and then restarting one.
             let has_quorum = 2 * down < nodes.len();
@@ -128,7 +130,7 @@ pub static DEMOS: [Demo; 7] = [
         speed: 1.0,
         hidden: &["sequence"],
         setup: Changes::params(&[("nodes", "5"), ("latency", "250ms"), ("poll_every", "2s")]),
-        suggest: |lab| election_move(lab, numbered(lab).last().map_or("1", String::as_str)),
+        suggest: |lab| election_move(lab, numbered_nodes(lab).last().map_or("1", String::as_str)),
         on_node: |lab, node| Some(election_move(lab, node)),
     },
     Demo {
@@ -161,7 +163,7 @@ fn is_numbered(node: &str) -> bool {
 }
 
 /// The servers or replicas, without clients and load balancers.
-pub(super) fn numbered(lab: &Lab) -> Vec<String> {
+pub(super) fn numbered_nodes(lab: &Lab) -> Vec<String> {
     let names = lab.node_names().into_iter();
     let names = names.map(|name| name.to_string());
     names.filter(|name| is_numbered(name)).collect()
@@ -172,31 +174,32 @@ pub(super) fn is_down(lab: &Lab, node: &str) -> bool {
         .is_some_and(|report| report.status == NodeStatus::Down)
 }
 
-/// The text of the latest command that begins with these words.
+/// The text of the latest command that begins with `start`.
 fn latest_command(lab: &Lab, start: &str) -> Option<String> {
     let texts = lab.commands().into_iter().map(|command| command.text);
     texts.rev().find(|text| text.starts_with(start))
 }
 
 fn is_slow(lab: &Lab, server: &str) -> bool {
-    latest_command(lab, &format!("size {server} ")).is_some_and(|text| text.ends_with(SLOW))
+    latest_command(lab, &format!("size {server} "))
+        .is_some_and(|text| text.ends_with(SLOW_SERVER_SIZE))
 }
 
 fn resize(lab: &Lab, server: &str) -> Move {
     let (verb, size) = if is_slow(lab, server) {
         (["Speed up", "sped up"], "1")
     } else {
-        (["Slow down", "slowed down"], SLOW)
+        (["Slow down", "slowed down"], SLOW_SERVER_SIZE)
     };
     let command = format!("size {server} {size}");
     Move::new(verb, &format!("server {server}"), command)
 }
 
 fn burst(user: &str) -> Move {
-    let command = format!("burst {user} {BURST}");
+    let command = format!("burst {user} {BURST_REQUESTS}");
     Move::new(
         ["Send", "sent"],
-        &format!("{BURST} requests at once"),
+        &format!("{BURST_REQUESTS} requests at once"),
         command,
     )
 }

@@ -12,7 +12,7 @@ use crate::Question;
 use crate::question::Changes;
 
 /// A share is even if it is within this fraction of the fair share.
-const EVEN_WITHIN: f64 = 0.3;
+const EVEN_SHARE_TOLERANCE: f64 = 0.3;
 
 const SLOW_SERVER: Changes = Changes::commands(&[(0, "size 1 0.25")]);
 const LEAST_CONNECTIONS: Changes = Changes::params(&[("policy", "least-connections")]);
@@ -140,28 +140,28 @@ impl<'a> Runs<'a, Report> {
             };
         }
         // Latencies over the whole run and over a window are different quantities.
-        let alike = Runs {
+        let comparable = Runs {
             now,
             before: self.before.filter(|before| before.measure == now.measure),
         };
         let none_ended = || "no request has finished yet".to_owned();
         let (effect, cost) = match now.measure {
-            Measure::Queues => return self.queue_finding(&alike),
+            Measure::Queues => return self.queue_finding(&comparable),
             Measure::Answers => {
                 let answered = requests_that(now.answered, "is answered", "are answered");
                 let contrast = self.contrast(|report| report.answered);
                 (format!("{answered} in time{contrast}"), self.failures())
             }
             Measure::Median => {
-                let median = alike.compared(|report| Some(seconds(report.latency?.p50)));
+                let median = comparable.compared(|report| Some(seconds(report.latency?.p50)));
                 let effect = median.map(|median| format!("the median latency is {median}"));
                 let cost = self.failures().or_else(|| Some(self.throughput()));
                 (effect.unwrap_or_else(none_ended), cost)
             }
-            Measure::Throughput => (self.throughput(), self.cost(&alike)),
+            Measure::Throughput => (self.throughput(), self.cost(&comparable)),
             Measure::Timeouts => (self.timeouts(), Some(self.longest_queue())),
             Measure::Tail => {
-                let effect = alike.compared(p95);
+                let effect = comparable.compared(p95);
                 let effect = effect.map(|p95| format!("the p95 latency ends at {p95}"));
                 let load = counted(now.peak.into(), "request", "requests");
                 let load = format!(
@@ -195,7 +195,7 @@ impl<'a> Runs<'a, Report> {
         }
     }
 
-    fn queue_finding(&self, alike: &Self) -> Finding {
+    fn queue_finding(&self, comparable: &Self) -> Finding {
         let now = self.now;
         let trend = self.trend();
         let peak = grouped(now.peak.into()) + &self.peak_contrast();
@@ -243,7 +243,7 @@ impl<'a> Runs<'a, Report> {
         };
         Finding {
             effect,
-            detail: sentence_of([reason, self.cost(alike)]),
+            detail: sentence_of([reason, self.cost(comparable)]),
         }
     }
 
@@ -255,7 +255,7 @@ impl<'a> Runs<'a, Report> {
             return None;
         }
         let fair = 1.0 / queues.len() as f64;
-        let is_even = |queue: &Queue| (queue.share / fair - 1.0).abs() <= EVEN_WITHIN;
+        let is_even = |queue: &Queue| (queue.share / fair - 1.0).abs() <= EVEN_SHARE_TOLERANCE;
         if queues.iter().all(is_even) {
             return Some("the servers get about equal shares".to_owned());
         }
@@ -269,8 +269,8 @@ impl<'a> Runs<'a, Report> {
 
     /// Describes the failures or, if there are none, the p95 latency. With failures the latency
     /// says little, because the timeout caps it.
-    fn cost(&self, alike: &Self) -> Option<String> {
-        let latency = || Some(format!("the p95 latency is {}", alike.compared(p95)?));
+    fn cost(&self, comparable: &Self) -> Option<String> {
+        let latency = || Some(format!("the p95 latency is {}", comparable.compared(p95)?));
         self.failures().or_else(latency)
     }
 
@@ -288,11 +288,11 @@ impl<'a> Runs<'a, Report> {
     }
 
     fn throughput(&self) -> String {
-        let whole = |report: &Report| report.throughput.round() as u64;
-        let served = counted(whole(self.now), "request", "requests");
+        let rounded = |report: &Report| report.throughput.round() as u64;
+        let served = counted(rounded(self.now), "request", "requests");
         format!(
             "the throughput is {served} a second{}",
-            self.contrast(whole)
+            self.contrast(rounded)
         )
     }
 

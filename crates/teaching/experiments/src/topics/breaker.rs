@@ -81,13 +81,13 @@ impl Topic for Breaker {
             before: before.as_ref(),
         };
         match runs.now.measure {
-            Measure::Failures => runs.lone_finding(),
-            Measure::FailureRate | Measure::Recovery => runs.crowd_finding(),
+            Measure::Failures => runs.single_client_finding(),
+            Measure::FailureRate | Measure::Recovery => runs.many_clients_finding(),
         }
     }
 }
 
-/// The main thing that a change did to a lone client.
+/// The main effect of a change on a run with a single client.
 #[derive(Debug, PartialEq)]
 enum Feature {
     /// Stray errors open the breaker more often than before.
@@ -115,7 +115,7 @@ impl Runs<'_, Report> {
         }
     }
 
-    fn lone_finding(&self) -> Finding {
+    fn single_client_finding(&self) -> Finding {
         let now = self.now;
         let needless = counted(now.rejected_while_up, "request", "requests");
         let needless_contrast = self.contrast(|run| run.rejected_while_up);
@@ -142,11 +142,11 @@ impl Runs<'_, Report> {
             Feature::LateToClose => (
                 format!(
                     "the breaker rejects {needless} to a server that has recovered{}",
-                    after_a_clause(&needless_contrast)
+                    with_leading_comma(&needless_contrast)
                 ),
                 sentence_of([Some(self.failures())]),
             ),
-            Feature::Failures => (self.failures(), self.breakers_part()),
+            Feature::Failures => (self.failures(), self.describe_rejections()),
         };
         Finding { effect, detail }
     }
@@ -162,7 +162,7 @@ impl Runs<'_, Report> {
     }
 
     /// The requests that the breaker kept from the server, rightly and wrongly.
-    fn breakers_part(&self) -> String {
+    fn describe_rejections(&self) -> String {
         let now = self.now;
         let spared = now.rejected.saturating_sub(now.rejected_while_up);
         let spared = counted(spared, "request", "requests");
@@ -195,7 +195,7 @@ impl Runs<'_, Report> {
         }
     }
 
-    fn crowd_finding(&self) -> Finding {
+    fn many_clients_finding(&self) -> Finding {
         let now = self.now;
         if now.measure == Measure::Recovery {
             let [succeeded, sent] = now.last_second;
@@ -237,7 +237,7 @@ fn times(count: u64) -> String {
 
 /// Puts a comma before a contrast such as " instead of 13", for use when a clause separates it from
 /// its count.
-fn after_a_clause(contrast: &str) -> String {
+fn with_leading_comma(contrast: &str) -> String {
     if contrast.starts_with(' ') {
         format!(",{contrast}")
     } else {

@@ -68,10 +68,10 @@ impl Topic for Bully {
 
     fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
         let now = Summary::of(after);
-        let then = before.map(Summary::of);
+        let previous = before.map(Summary::of);
         if now.is_split() {
             return Finding {
-                effect: split(&now, then, Readings::of(after).count("leaders")),
+                effect: split(&now, previous, Readings::of(after).count("leaders")),
                 detail: why_split(after),
             };
         }
@@ -84,16 +84,16 @@ impl Topic for Bully {
                 "Including pings, the nodes send {}{contrast}.",
                 messages(sent(after))
             )
-        } else if let Some(then) = then.filter(Summary::is_split) {
-            let own = duration(now.several);
-            let earlier = duration(then.several);
-            let contrast = instead_of(&own, Some(earlier));
-            format!("The time with several leaders is {own}{contrast}.")
+        } else if let Some(previous) = previous.filter(Summary::is_split) {
+            let current = duration(now.several);
+            let earlier = duration(previous.several);
+            let contrast = instead_of(&current, Some(earlier));
+            format!("The time with several leaders is {current}{contrast}.")
         } else {
-            cost(&now, then)
+            cost(&now, previous)
         };
         Finding {
-            effect: succession(&now, then),
+            effect: describe_succession(&now, previous),
             detail,
         }
     }
@@ -112,16 +112,18 @@ fn messages(count: u64) -> String {
     counted(count, "message", "messages")
 }
 
-fn split(now: &Summary, then: Option<Summary>, final_leaders: u64) -> String {
+fn split(now: &Summary, previous: Option<Summary>, final_leaders: u64) -> String {
     let total = duration(now.several);
-    let contrast = instead_of(&total, then.map(|then| duration(then.several)));
+    let contrast = instead_of(&total, previous.map(|previous| duration(previous.several)));
     match now.most_leaders {
         ..=2 => format!("2 nodes lead at once, for a total of {total}{contrast}"),
-        most if (2..most.into()).contains(&final_leaders) => format!(
+        max_leaders if (2..max_leaders.into()).contains(&final_leaders) => format!(
             "several nodes lead for a total of {total}{contrast}, and {final_leaders} still do at \
              the end"
         ),
-        most => format!("up to {most} nodes lead at once, for a total of {total}{contrast}"),
+        max_leaders => {
+            format!("up to {max_leaders} nodes lead at once, for a total of {total}{contrast}")
+        }
     }
 }
 
@@ -138,9 +140,9 @@ fn why_split(lab: &Lab) -> String {
     }
 }
 
-fn succession(now: &Summary, then: Option<Summary>) -> String {
+fn describe_succession(now: &Summary, previous: Option<Summary>) -> String {
     let total = duration(now.leaderless);
-    let earlier = then.map(|then| then.leaderless);
+    let earlier = previous.map(|previous| previous.leaderless);
     let earlier = earlier.filter(|span| *span > Span::ZERO);
     let contrast = instead_of(&total, earlier.map(duration));
     match (now.leader, now.takeover) {
@@ -165,26 +167,27 @@ fn succession(now: &Summary, then: Option<Summary>) -> String {
     }
 }
 
-fn cost(now: &Summary, then: Option<Summary>) -> String {
+fn cost(now: &Summary, previous: Option<Summary>) -> String {
     match now.takeover {
         _ if now.leader.is_none() => String::new(),
         Some(takeover) if takeover.is_return => "No other node replaced it in time.".to_owned(),
         Some(takeover) => {
-            let earlier = then
-                .and_then(|then| then.takeover)
-                .filter(|then| !then.is_return);
-            let earlier = earlier.map(|then| grouped(then.messages));
+            let earlier = previous
+                .and_then(|previous| previous.takeover)
+                .filter(|previous| !previous.is_return);
+            let earlier = earlier.map(|previous| grouped(previous.messages));
             let contrast = instead_of(&grouped(takeover.messages), earlier);
-            let usurper = now.leader.filter(|leader| *leader > takeover.leader);
-            let sequel = usurper.map(|leader| format!(" Node {leader} later takes the lead back."));
+            let returning_leader = now.leader.filter(|leader| *leader > takeover.leader);
+            let follow_up =
+                returning_leader.map(|leader| format!(" Node {leader} later takes the lead back."));
             format!(
                 "That election takes {}{contrast}.{}",
                 messages(takeover.messages),
-                sequel.unwrap_or_default()
+                follow_up.unwrap_or_default()
             )
         }
         None => {
-            let earlier = then.map(|then| grouped(then.election_messages));
+            let earlier = previous.map(|previous| grouped(previous.election_messages));
             let contrast = instead_of(&grouped(now.election_messages), earlier);
             let sent = messages(now.election_messages);
             format!("Elections take {sent}{contrast}. Crash the leader to time a takeover.")

@@ -79,28 +79,28 @@ impl Topic for Gossip {
 
     fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
         let now = Summary::of(after);
-        let then = before.map(Summary::of);
+        let previous = before.map(Summary::of);
         let differs =
             |name| before.is_some_and(|lab| lab.values().get(name) != after.values().get(name));
-        let finished = then.filter(|then| then.is_finished);
+        let finished = previous.filter(|previous| previous.is_finished);
         let detail = match finished {
             _ if !now.is_finished => shortfall(&now, finished),
-            _ if then == Some(now) => no_change(after).to_owned(),
-            Some(then) if differs("period") => {
+            _ if previous == Some(now) => no_change(after).to_owned(),
+            Some(previous) if differs("period") => {
                 let elapsed = seconds(now.elapsed);
-                let contrast = instead_of(&elapsed, Some(seconds(then.elapsed)));
+                let contrast = instead_of(&elapsed, Some(seconds(previous.elapsed)));
                 format!(
                     "Those rounds last {elapsed}{contrast}. {}",
                     cost(&now, finished)
                 )
             }
-            Some(then) if differs("mode") && now.live >= TAIL_NODES_MIN => {
-                format!("{} {}", tail(&now, &then), cost(&now, finished))
+            Some(previous) if differs("mode") && now.live >= TAIL_NODES_MIN => {
+                format!("{} {}", tail(&now, &previous), cost(&now, finished))
             }
             _ => cost(&now, finished),
         };
         Finding {
-            effect: effect(&now, then, after),
+            effect: effect(&now, previous, after),
             detail,
         }
     }
@@ -110,13 +110,13 @@ fn rounds(count: u64) -> String {
     counted(count, "round", "rounds")
 }
 
-fn effect(now: &Summary, then: Option<Summary>, lab: &Lab) -> String {
+fn effect(now: &Summary, previous: Option<Summary>, lab: &Lab) -> String {
     let informed = grouped(now.informed.into());
     let share = format!(
         "{informed} of {}",
         counted(now.live.into(), "node", "nodes")
     );
-    let earlier = then.filter(|then| then.progress != Progress::NoUpdate);
+    let earlier = previous.filter(|previous| previous.progress != Progress::NoUpdate);
     if now.is_finished {
         let has_crashes = i64::from(now.live) < lab.values().int("nodes");
         let everyone = if has_crashes {
@@ -125,15 +125,15 @@ fn effect(now: &Summary, then: Option<Summary>, lab: &Lab) -> String {
             "everyone"
         };
         let contrast = match earlier {
-            Some(then) if then.informed < then.live => {
-                let missed = counted((then.live - then.informed).into(), "node", "nodes");
+            Some(previous) if previous.informed < previous.live => {
+                let missed = counted((previous.live - previous.informed).into(), "node", "nodes");
                 format!(", where before it missed {missed}")
             }
             _ => {
-                let finished = earlier.filter(|then| then.is_finished);
+                let finished = earlier.filter(|previous| previous.is_finished);
                 instead_of(
                     &grouped(now.rounds),
-                    finished.map(|then| grouped(then.rounds)),
+                    finished.map(|previous| grouped(previous.rounds)),
                 )
             }
         };
@@ -142,13 +142,15 @@ fn effect(now: &Summary, then: Option<Summary>, lab: &Lab) -> String {
             rounds(now.rounds)
         );
     }
-    let reached = earlier.filter(|then| then.live == now.live).map(|then| {
-        if then.informed == then.live && now.informed < now.live {
-            "all of them".to_owned()
-        } else {
-            grouped(then.informed.into())
-        }
-    });
+    let reached = earlier
+        .filter(|previous| previous.live == now.live)
+        .map(|previous| {
+            if previous.informed == previous.live && now.informed < now.live {
+                "all of them".to_owned()
+            } else {
+                grouped(previous.informed.into())
+            }
+        });
     let contrast = instead_of(&informed, reached);
     match now.progress {
         Progress::NoUpdate => "there is no update to spread".to_owned(),
@@ -160,8 +162,8 @@ fn effect(now: &Summary, then: Option<Summary>, lab: &Lab) -> String {
     }
 }
 
-fn cost(now: &Summary, then: Option<Summary>) -> String {
-    let earlier = then.map(|then| grouped(then.messages));
+fn cost(now: &Summary, previous: Option<Summary>) -> String {
+    let earlier = previous.map(|previous| grouped(previous.messages));
     let contrast = instead_of(&grouped(now.messages), earlier);
     format!(
         "Including replies, that takes {}{contrast}.",
@@ -169,8 +171,8 @@ fn cost(now: &Summary, then: Option<Summary>) -> String {
     )
 }
 
-fn tail(now: &Summary, then: &Summary) -> String {
-    let need = match (now.tail_rounds, then.tail_rounds) {
+fn tail(now: &Summary, previous: &Summary) -> String {
+    let need = match (now.tail_rounds, previous.tail_rounds) {
         (0, 0) => "no extra round, as before".to_owned(),
         (0, earlier) => format!("no extra round, where they needed {earlier}"),
         (extra, earlier) => {
@@ -187,15 +189,18 @@ fn shortfall(now: &Summary, finished: Option<Summary>) -> String {
     match (now.progress, finished) {
         (Progress::NoUpdate, _) => "Update a node to start one.".to_owned(),
         (Progress::Lost | Progress::Complete, _) => String::new(),
-        (Progress::DiedOut, Some(then)) => format!(
+        (Progress::DiedOut, Some(previous)) => format!(
             "That takes {messages}, where reaching everyone took {}.",
-            grouped(then.messages)
+            grouped(previous.messages)
         ),
         (Progress::DiedOut, None) => {
             format!("That takes {messages}. Anti-entropy would carry on where the rumour stops.")
         }
-        (Progress::Spreading, Some(then)) => {
-            format!("Before, it reached everyone in {}.", rounds(then.rounds))
+        (Progress::Spreading, Some(previous)) => {
+            format!(
+                "Before, it reached everyone in {}.",
+                rounds(previous.rounds)
+            )
         }
         (Progress::Spreading, None) => "Play on to see whether it reaches the rest.".to_owned(),
     }

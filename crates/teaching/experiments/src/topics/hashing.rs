@@ -14,7 +14,7 @@ use crate::question::Changes;
 use crate::words::instead_of;
 
 /// The fullest node is mentioned as a cost once it holds this multiple of a fair share.
-const OVERLOADED: f64 = 1.5;
+const OVERLOAD_FACTOR: f64 = 1.5;
 
 const MANY_NODES: Changes = Changes::params(&[("nodes", "25")]);
 const MODULO: Changes = Changes::params(&[("strategy", "modulo")]);
@@ -46,7 +46,7 @@ impl Topic for Hashing {
     }
 
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
-        let words = match (param, value) {
+        let text = match (param, value) {
             (_, Value::Int(count)) => {
                 let (singular, plural) = match param {
                     "nodes" => ("node", "nodes"),
@@ -68,25 +68,26 @@ impl Topic for Hashing {
             ("transfer", Value::Choice("unacknowledged")) => "no acknowledgements",
             _ => return None,
         };
-        Some(words.to_owned())
+        Some(text.to_owned())
     }
 
     fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
         let now = Totals::of(after.scene());
-        let then = before.map(|lab| Totals::of(lab.scene()));
-        let then = then.as_ref();
-        let Finding { effect, detail } = match (Subject::of(&now, then), &now.last_move) {
-            (Subject::Losses, _) => return losses(&now, then),
-            (Subject::Moves, Some(last_move)) => moves(&now, last_move, then),
-            _ => balance(&now, then),
+        let previous = before.map(|lab| Totals::of(lab.scene()));
+        let previous = previous.as_ref();
+        let Finding { effect, detail } = match (Subject::of(&now, previous), &now.last_move) {
+            (Subject::Losses, _) => return losses(&now, previous),
+            (Subject::Moves, Some(last_move)) => moves(&now, last_move, previous),
+            _ => balance(&now, previous),
         };
         let caveat = unfinished(&now)
             .or_else(|| last_node(after))
             .or_else(|| replication_note(after.scene()))
             .or_else(|| {
-                let (then, lab) = then.zip(before)?;
+                let (previous, lab) = previous.zip(before)?;
                 let is_other_setting = lab.values() != after.values();
-                storage(&now, then).or_else(|| sameness(&now, then).filter(|_| is_other_setting))
+                storage(&now, previous)
+                    .or_else(|| describe_no_change(&now, previous).filter(|_| is_other_setting))
             });
         Finding {
             effect,
@@ -103,13 +104,13 @@ enum Subject {
 }
 
 impl Subject {
-    fn of(now: &Totals, then: Option<&Totals>) -> Self {
+    fn of(now: &Totals, previous: Option<&Totals>) -> Self {
         // Virtual nodes exist to even out the load, and affect the number of moved keys only by
         // chance.
-        let has_other_points = then.is_some_and(|then| {
-            now.virtual_nodes != then.virtual_nodes && now.strategy == Some(Strategy::Ring)
+        let has_other_points = previous.is_some_and(|previous| {
+            now.virtual_nodes != previous.virtual_nodes && now.strategy == Some(Strategy::Ring)
         });
-        if now.lost > 0 || then.is_some_and(|then| then.lost > 0) {
+        if now.lost > 0 || previous.is_some_and(|previous| previous.lost > 0) {
             Self::Losses
         } else if has_other_points || now.last_move.is_none() {
             Self::Balance
@@ -124,7 +125,7 @@ fn percent(share: f64) -> String {
 }
 
 /// A count of keys or, with replicas, of copies.
-fn held(totals: &Totals, count: u64) -> String {
+fn count_of_keys(totals: &Totals, count: u64) -> String {
     let singular = if totals.replication == 1 {
         "key"
     } else {
@@ -134,13 +135,13 @@ fn held(totals: &Totals, count: u64) -> String {
 }
 
 /// The contrast for a count whose noun has just been named.
-fn instead_of_count(now: u64, then: Option<u64>) -> String {
-    instead_of(&grouped(now), then.map(grouped))
+fn instead_of_count(now: u64, previous: Option<u64>) -> String {
+    instead_of(&grouped(now), previous.map(grouped))
 }
 
-fn losses(now: &Totals, then: Option<&Totals>) -> Finding {
+fn losses(now: &Totals, previous: Option<&Totals>) -> Finding {
     let lost = counted(now.lost, "key is", "keys are");
-    let contrast = instead_of_count(now.lost, then.map(|then| then.lost));
+    let contrast = instead_of_count(now.lost, previous.map(|previous| previous.lost));
     let moved = now.last_move.as_ref().map(|last_move| {
         let share = percent(last_move.percent);
         format!("Of all the {}, {share} reach a new node.", now.noun())
@@ -151,9 +152,9 @@ fn losses(now: &Totals, then: Option<&Totals>) -> Finding {
     }
 }
 
-fn moves(now: &Totals, last_move: &Move, then: Option<&Totals>) -> Finding {
+fn moves(now: &Totals, last_move: &Move, previous: Option<&Totals>) -> Finding {
     let share = percent(last_move.percent);
-    let earlier = then.and_then(|then| then.last_move.as_ref());
+    let earlier = previous.and_then(|previous| previous.last_move.as_ref());
     let contrast = instead_of(&share, earlier.map(|earlier| percent(earlier.percent)));
     let flow = match &last_move.flow {
         Flow::AllTo(node) => format!(", all to node {node}"),
@@ -161,9 +162,9 @@ fn moves(now: &Totals, last_move: &Move, then: Option<&Totals>) -> Finding {
         Flow::Other => String::new(),
     };
     // Skip the strategy that the reader has just left, since the contrast already gives its figure.
-    let left = then.and_then(|then| then.strategy);
+    let previous_strategy = previous.and_then(|previous| previous.strategy);
     let mut alternatives = last_move.alternatives.iter();
-    let alternative = alternatives.rfind(|other| Some(other.strategy) != left);
+    let alternative = alternatives.rfind(|other| Some(other.strategy) != previous_strategy);
     let alternative = alternative.map(|other| {
         let name = match other.strategy {
             Strategy::Modulo => "Modulo hashing",
@@ -171,12 +172,12 @@ fn moves(now: &Totals, last_move: &Move, then: Option<&Totals>) -> Finding {
         };
         format!("{name} would move {}.", percent(other.percent))
     });
-    let load = (alternative.is_none() || now.fullest_over_mean >= OVERLOADED).then(|| {
+    let load = (alternative.is_none() || now.fullest_over_mean >= OVERLOAD_FACTOR).then(|| {
         let ratio = |totals: &Totals| format!("{:.2}", totals.fullest_over_mean);
-        let own = ratio(now);
-        let contrast = instead_of(&ratio(now), then.map(ratio));
+        let current = ratio(now);
+        let contrast = instead_of(&ratio(now), previous.map(ratio));
         let yardstick = now.yardstick();
-        format!("The fullest node has {own} times {yardstick}{contrast}.")
+        format!("The fullest node has {current} times {yardstick}{contrast}.")
     });
     let details: Vec<String> = alternative.into_iter().chain(load).collect();
     Finding {
@@ -185,18 +186,19 @@ fn moves(now: &Totals, last_move: &Move, then: Option<&Totals>) -> Finding {
     }
 }
 
-fn balance(now: &Totals, then: Option<&Totals>) -> Finding {
-    let contrast = instead_of_count(now.fullest, then.map(|then| then.fullest));
+fn balance(now: &Totals, previous: Option<&Totals>) -> Finding {
+    let contrast = instead_of_count(now.fullest, previous.map(|previous| previous.fullest));
     let effect = format!(
         "the fullest node has {:.2} times {}: {}{contrast}",
         now.fullest_over_mean,
         now.yardstick(),
-        held(now, now.fullest)
+        count_of_keys(now, now.fullest)
     );
     let moved = now.last_move.as_ref();
     let moved = moved.map(|moved| format!("{} of the {} move", percent(moved.percent), now.noun()));
-    let other_ring = then.filter(|then| then.points > 0 && then.virtual_nodes != now.virtual_nodes);
-    let earlier_points = other_ring.map(|then| then.points);
+    let other_ring = previous
+        .filter(|previous| previous.points > 0 && previous.virtual_nodes != now.virtual_nodes);
+    let earlier_points = other_ring.map(|previous| previous.points);
     let detail = match (earlier_points, moved) {
         (Some(earlier), moved) if now.points > 0 => format!(
             "Clients store {} instead of {}{}.",
@@ -218,21 +220,24 @@ fn last_node(lab: &Lab) -> Option<String> {
 
 fn unfinished(now: &Totals) -> Option<String> {
     let verb = if now.misplaced == 1 { "is" } else { "are" };
-    let misplaced = held(now, now.misplaced);
+    let misplaced = count_of_keys(now, now.misplaced);
     (now.misplaced > 0).then(|| format!("When the run ends, {misplaced} {verb} still misplaced."))
 }
 
 /// The cost of another number of replicas.
-fn storage(now: &Totals, then: &Totals) -> Option<String> {
-    (now.replication != then.replication).then(|| {
-        let contrast = instead_of_count(now.stored, Some(then.stored));
-        format!("The nodes store {}{contrast}.", held(now, now.stored))
+fn storage(now: &Totals, previous: &Totals) -> Option<String> {
+    (now.replication != previous.replication).then(|| {
+        let contrast = instead_of_count(now.stored, Some(previous.stored));
+        format!(
+            "The nodes store {}{contrast}.",
+            count_of_keys(now, now.stored)
+        )
     })
 }
 
 /// The sentence for a change that affected neither the moved keys nor the load. It says what did
 /// change, or what else to try.
-fn sameness(now: &Totals, then: &Totals) -> Option<String> {
+fn describe_no_change(now: &Totals, previous: &Totals) -> Option<String> {
     let figures = |totals: &Totals| {
         let moved = totals
             .last_move
@@ -240,7 +245,7 @@ fn sameness(now: &Totals, then: &Totals) -> Option<String> {
             .map(|moved| percent(moved.percent));
         (totals.fullest, totals.stored, totals.points, moved)
     };
-    if figures(now) != figures(then) {
+    if figures(now) != figures(previous) {
         return None;
     }
     let duration = |totals: &Totals| {
@@ -250,12 +255,12 @@ fn sameness(now: &Totals, then: &Totals) -> Option<String> {
             .filter(|_| totals.misplaced == 0)?;
         Some(format!("{:.1}\u{a0}s", moved.duration.as_secs_f64()))
     };
-    Some(match (duration(now), duration(then)) {
-        _ if now.virtual_nodes != then.virtual_nodes => {
+    Some(match (duration(now), duration(previous)) {
+        _ if now.virtual_nodes != previous.virtual_nodes => {
             "Only a hash ring has virtual nodes.".to_owned()
         }
-        (Some(own), Some(earlier)) if own != earlier => {
-            format!("The move takes {own} instead of {earlier}.")
+        (Some(current), Some(earlier)) if current != earlier => {
+            format!("The move takes {current} instead of {earlier}.")
         }
         _ => {
             "This setting affects neither the moves nor the load. Try another strategy.".to_owned()

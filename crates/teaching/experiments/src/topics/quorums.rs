@@ -75,7 +75,7 @@ impl Topic for Quorums {
 
     fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
         let now = Store::of(after);
-        let then = before.map(Store::of);
+        let previous = before.map(Store::of);
         if let Some(finding) = now.impossible() {
             return finding;
         }
@@ -85,19 +85,23 @@ impl Topic for Quorums {
                 detail: "Send a write and then a read, or choose other traffic.".to_owned(),
             };
         }
-        let then = then.as_ref();
+        let previous = previous.as_ref();
         let has_failures = now.failed() > 0;
-        let mentions_stale = now.stale > 0 || then.is_some_and(|then| then.stale > 0);
+        let mentions_stale = now.stale > 0 || previous.is_some_and(|previous| previous.stale > 0);
         let is_mostly_failing = now.failed() > now.stale;
         let effect = match (has_failures, mentions_stale && now.reads.ok > 0) {
-            (false, _) => now.staleness(then),
-            (true, false) => now.failures(then),
-            (true, true) => format!("{}, and {}", now.failures(then), now.staleness(then)),
+            (false, _) => now.staleness(previous),
+            (true, false) => now.failures(previous),
+            (true, true) => format!(
+                "{}, and {}",
+                now.failures(previous),
+                now.staleness(previous)
+            ),
         };
         let detail = if is_mostly_failing {
             now.why_failing()
         } else {
-            format!("{} {}", now.why_stale_or_not(), now.cost(then))
+            format!("{} {}", now.why_stale_or_not(), now.cost(previous))
         };
         Finding { effect, detail }
     }
@@ -192,8 +196,10 @@ impl Store {
         })
     }
 
-    fn staleness(&self, then: Option<&Self>) -> String {
-        let earlier = then.filter(|then| then.reads.ok > 0).map(|then| then.stale);
+    fn staleness(&self, previous: Option<&Self>) -> String {
+        let earlier = previous
+            .filter(|previous| previous.reads.ok > 0)
+            .map(|previous| previous.stale);
         match (self.stale, earlier) {
             _ if self.reads.finished() == 0 => {
                 "every write succeeds, but nothing is read".to_owned()
@@ -210,7 +216,7 @@ impl Store {
         }
     }
 
-    fn failures(&self, then: Option<&Self>) -> String {
+    fn failures(&self, previous: Option<&Self>) -> String {
         let failing = [&self.reads, &self.writes]
             .into_iter()
             .filter(|requests| requests.failed > 0);
@@ -220,12 +226,12 @@ impl Store {
         );
         let verb = if self.failed() == 1 { "fails" } else { "fail" };
         let counts = |store: &Self| (store.reads.failed, store.writes.failed);
-        let contrast = match then {
+        let contrast = match previous {
             None => String::new(),
-            Some(then) if counts(then) == counts(self) => ", as before".to_owned(),
-            Some(then) if then.failed() == 0 => " instead of none".to_owned(),
-            Some(then) => {
-                let (reads, writes) = counts(then);
+            Some(previous) if counts(previous) == counts(self) => ", as before".to_owned(),
+            Some(previous) if previous.failed() == 0 => " instead of none".to_owned(),
+            Some(previous) => {
+                let (reads, writes) = counts(previous);
                 let earlier = [
                     (reads > 0).then(|| counted(reads, "read", "reads")),
                     (writes > 0).then(|| counted(writes, "write", "writes")),
@@ -290,16 +296,18 @@ impl Store {
 
     /// Describes the failures that the change has eliminated, or else the latencies that it has
     /// changed.
-    fn cost(&self, then: Option<&Self>) -> String {
-        if let Some(then) = then.filter(|then| then.failed() > 0 && self.failed() == 0) {
+    fn cost(&self, previous: Option<&Self>) -> String {
+        if let Some(previous) =
+            previous.filter(|previous| previous.failed() > 0 && self.failed() == 0)
+        {
             return format!(
                 "No request fails, where {} did before.",
-                grouped(then.failed())
+                grouped(previous.failed())
             );
         }
         let pairs = [
-            (&self.reads, then.map(|then| &then.reads)),
-            (&self.writes, then.map(|then| &then.writes)),
+            (&self.reads, previous.map(|previous| &previous.reads)),
+            (&self.writes, previous.map(|previous| &previous.writes)),
         ];
         let mut clauses = Vec::new();
         for (requests, earlier) in pairs {

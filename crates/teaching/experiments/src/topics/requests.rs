@@ -1,4 +1,5 @@
-//! Wording that the topics about serving requests share.
+//! Phrasing helpers for the topics about serving requests: load balancing, rate limiting and the
+//! circuit breaker.
 
 use faultline_systems::text::{capitalised, counted, grouped, noun_for};
 use faultline_view::chart::number;
@@ -30,9 +31,9 @@ impl<R> Runs<'_, R> {
     }
 
     /// A value followed by its contrast, where both runs have one.
-    pub fn compared(&self, words: impl Fn(&R) -> Option<String>) -> Option<String> {
-        let now = words(self.now)?;
-        let contrast = instead_of(&now, self.before.and_then(words));
+    pub fn compared(&self, describe: impl Fn(&R) -> Option<String>) -> Option<String> {
+        let now = describe(self.now)?;
+        let contrast = instead_of(&now, self.before.and_then(describe));
         Some(now + &contrast)
     }
 
@@ -55,13 +56,13 @@ pub fn sentence_of(clauses: impl IntoIterator<Item = Option<String>>) -> String 
     if clauses.is_empty() {
         return String::new();
     }
-    let words = clauses.join(", and ");
+    let text = clauses.join(", and ");
     // Avoid starting with a digit: the previous sentence may end in a number, and "3. 47 requests"
     // would read as 3.47.
-    if words.starts_with(|letter: char| letter.is_ascii_digit()) {
-        format!("In all, {words}.")
+    if text.starts_with(|letter: char| letter.is_ascii_digit()) {
+        format!("In all, {text}.")
     } else {
-        capitalised(&words) + "."
+        capitalised(&text) + "."
     }
 }
 
@@ -80,11 +81,11 @@ pub fn expect_sentences(system: &str, changes: &[crate::question::Changes]) {
         let before = trial.before();
         for (now, earlier) in [(after, Some(before)), (before, Some(after)), (after, None)] {
             let super::Finding { effect, detail } = topic.finding(now, earlier);
-            let words = format!(" {effect}. {detail}");
+            let text = format!(" {effect}. {detail}");
             let flaws = ["NaN", " inf ", "  ", " 1 requests", " 1 times", " ,", ".."];
-            assert!(!flaws.iter().any(|flaw| words.contains(flaw)), "{words}");
-            assert!(words.chars().count() <= 190, "{words}");
-            assert!(earlier.is_some() || !words.contains("instead"), "{words}");
+            assert!(!flaws.iter().any(|flaw| text.contains(flaw)), "{text}");
+            assert!(text.chars().count() <= 190, "{text}");
+            assert!(earlier.is_some() || !text.contains("instead"), "{text}");
         }
     }
 }

@@ -41,7 +41,7 @@ pub fn needs_program(system: &SystemInfo) -> bool {
 /// Fails if any picture of a playground is illegible at any setting. `record` runs its program.
 pub fn assert_legible(system: &'static SystemInfo, record: fn(&mut Session)) {
     let mut opening = None;
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     let open = || Session::open(&Course::default(), playground::opening(system)).unwrap();
     for setting in settings(&open()) {
         let mut session = open();
@@ -64,12 +64,12 @@ pub fn assert_legible(system: &'static SystemInfo, record: fn(&mut Session)) {
                 found.extend(legibility::tiny_data(&list));
                 save(&name, &list, size, !found.is_empty());
                 if !found.is_empty() {
-                    faults.push(format!("{name}: {}", summary(&found)));
+                    problems.push(format!("{name}: {}", summary(&found)));
                 }
             }
         }
     }
-    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+    assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }
 
 /// One change to the opening run.
@@ -172,18 +172,18 @@ fn moments(session: &Session) -> [(Time, View); 2] {
 /// Every canvas that the page may show of a view.
 fn paint(view: &View, with_mechanism: bool) -> Vec<(&'static str, Size, DisplayList)> {
     let mut canvases = Vec::new();
-    for (stage, shown) in STAGES {
-        if shown != Shown::Mechanism && !view.has_results() {
+    for (stage, panels) in STAGES {
+        if panels != Shown::Mechanism && !view.has_results() {
             continue;
         }
-        let places = Arrangement::new(stage, shown, 1, false);
-        if let Some(rect) = places.mechanism.filter(|_| with_mechanism) {
+        let arrangement = Arrangement::new(stage, panels, 1, false);
+        if let Some(rect) = arrangement.mechanism.filter(|_| with_mechanism) {
             let size = Size::new(rect.width, rect.height);
             let mut list = DisplayList::new();
             mechanism::paint(view, size, &Focus::default(), &mut list);
             canvases.push(("mechanism", size, list));
         }
-        for rect in places.results {
+        for rect in arrangement.results {
             let size = Size::new(rect.width, rect.height);
             let mut list = DisplayList::new();
             Stage::new([(view, size)], &[]).paint([&mut list]);
@@ -193,13 +193,13 @@ fn paint(view: &View, with_mechanism: bool) -> Vec<(&'static str, Size, DisplayL
     canvases
 }
 
-fn summary(faults: &[String]) -> String {
+fn summary(problems: &[String]) -> String {
     const LISTED: usize = 4;
-    if faults.len() <= LISTED {
-        return faults.join("; ");
+    if problems.len() <= LISTED {
+        return problems.join("; ");
     }
-    let more = faults.len() - LISTED;
-    format!("{}; and {more} more", faults[..LISTED].join("; "))
+    let more = problems.len() - LISTED;
+    format!("{}; and {more} more", problems[..LISTED].join("; "))
 }
 
 /// Writes a picture to the folder that the environment names, if any.

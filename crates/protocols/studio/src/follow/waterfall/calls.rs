@@ -146,7 +146,7 @@ impl Builder<'_> {
     fn callee(&self, call: Call) -> String {
         let plan = self.replay.run().config();
         match call.attempt {
-            Some((_, attempt)) => plan.called(attempt.to),
+            Some((_, attempt)) => plan.name_in_sentence(attempt.to),
             None => words::callee(plan, call.extent.connection),
         }
     }

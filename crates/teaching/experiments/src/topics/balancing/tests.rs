@@ -89,10 +89,10 @@ fn one_server_takes_everything_without_a_balancer() {
     let change = Changes::params(&[("policy", "none")]);
     on_most_seeds("service", Changes::NONE, change, |trial| {
         let [before, after] = reports(trial);
-        let words = "With no load balancer, server 1 takes every request";
+        let expected = "With no load balancer, server 1 takes every request";
         after.peak > 5 * before.peak
             && after.queues[1..].iter().all(|queue| queue.peak == 0)
-            && trial.sentence.contains(words)
+            && trial.sentence.contains(expected)
             && shows_peaks(trial)
     });
 }
@@ -125,13 +125,13 @@ fn the_sentence_is_well_formed_at_the_ends_of_the_settings() {
 #[test]
 fn other_traffic_is_described_by_what_its_headline_counts() {
     let doubled = Changes::commands(&[(0, "size 2 2")]);
-    for (baseline, words) in [
+    for (baseline, expected) in [
         (Changes::params(&[("discipline", "sharing")]), "p95 latency"),
         (Changes::params(&[("arrivals", "closed")]), "throughput"),
         (Changes::params(&[("arrivals", "none")]), "no request"),
     ] {
         let sentence = Trial::new("service", baseline, doubled, None).sentence;
         let effect = sentence.split(". ").next().unwrap();
-        assert!(effect.contains(words), "{sentence}");
+        assert!(effect.contains(expected), "{sentence}");
     }
 }

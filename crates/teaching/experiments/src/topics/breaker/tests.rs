@@ -31,9 +31,9 @@ fn a_breaker_saves_the_wait_for_a_hanging_server_and_spares_it_requests() {
 fn without_a_breaker_every_request_reaches_the_failing_server() {
     on_most_seeds("breaker", Changes::NONE, NO_BREAKER, |trial| {
         let [before, after] = reports(trial).map(|report| report.failed);
-        let words = format!("{after} requests are sent in vain instead of {before}");
+        let expected = format!("{after} requests are sent in vain instead of {before}");
         after >= 4 * before
-            && trial.sentence.contains(&words)
+            && trial.sentence.contains(&expected)
             && trial.headline().starts_with(&format!("{after} failed"))
     });
 }
@@ -56,9 +56,9 @@ fn a_threshold_of_one_opens_although_most_requests_would_succeed() {
 fn a_long_reset_timeout_rejects_requests_to_a_server_that_has_recovered() {
     on_most_seeds("breaker", Changes::NONE, LONG_RESET, |trial| {
         let [before, after] = reports(trial).map(|report| report.rejected_while_up);
-        let words = format!("rejects {after} requests to a server that has recovered");
+        let expected = format!("rejects {after} requests to a server that has recovered");
         after >= before + 8
-            && trial.sentence.contains(&words)
+            && trial.sentence.contains(&expected)
             && trial
                 .headline()
                 .contains(&format!("{after} rejected with the server up"))

@@ -8,12 +8,12 @@ fn summaries(trial: &Trial) -> [Summary; 2] {
 #[test]
 fn the_next_highest_node_takes_over_from_a_crashed_leader() {
     let late_crash = Changes::commands(&[(18_000, "crash leader")]);
-    for (change, heir) in [(late_crash, 4), (SECOND_CRASH, 3)] {
+    for (change, successor) in [(late_crash, 4), (SECOND_CRASH, 3)] {
         let trial = on_most_seeds("bully", Changes::NONE, change, |trial| {
             let [before, after] = summaries(trial);
             after
                 .takeover
-                .is_some_and(|takeover| takeover.leader == heir)
+                .is_some_and(|takeover| takeover.leader == successor)
                 && after.leaderless > before.leaderless
         });
         let [before, after] = summaries(&trial);
@@ -24,7 +24,7 @@ fn the_next_highest_node_takes_over_from_a_crashed_leader() {
         ]
         .map(seconds);
         let effect = format!(
-            "node {heir} takes over after {gap}, which makes {new} without a leader instead of {old}."
+            "node {successor} takes over after {gap}, which makes {new} without a leader instead of {old}."
         );
         assert!(trial.sentence.contains(&effect));
         assert!(
@@ -101,10 +101,10 @@ fn three_times_the_nodes_send_far_more_messages_per_election() {
 
 #[test]
 fn the_sentence_holds_at_the_ends_of_the_settings() {
-    let nobody = Changes::commands(&[(20_000, "crash 1"), (20_000, "crash 2")]);
+    let both_crash = Changes::commands(&[(20_000, "crash 1"), (20_000, "crash 2")]);
     let pair = Changes::params(&[("nodes", "2")]);
     let all_lost = Changes::commands(&[(0, "loss 100")]);
-    for (baseline, change, words) in [
+    for (baseline, change, expected) in [
         (Changes::NONE, pair, "With 2 nodes, node 1 takes over after"),
         (
             Changes::NONE,
@@ -142,11 +142,11 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
             LONG_TIMEOUT,
             "The time with several leaders is",
         ),
-        (pair, nobody, "no node leads at the end"),
+        (pair, both_crash, "no node leads at the end"),
     ] {
         let sentence = Trial::new("bully", baseline, change, None).sentence;
         println!("{sentence}");
-        assert!(sentence.contains(words), "{sentence}");
+        assert!(sentence.contains(expected), "{sentence}");
     }
 }
 

@@ -101,7 +101,7 @@ fn a_short_rumour_is_cheaper_but_misses_some_nodes() {
 fn the_sentence_holds_at_the_ends_of_the_settings() {
     let pair = Changes::params(&[("nodes", "2")]);
     let wide = Changes::params(&[("fanout", "10")]);
-    for (baseline, change, words) in [
+    for (baseline, change, expected) in [
         (Changes::NONE, pair, "everyone in 1 round instead of 13."),
         (
             Changes::NONE,
@@ -151,6 +151,6 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
     ] {
         let sentence = Trial::new("gossip", baseline, change, None).sentence;
         println!("{sentence}");
-        assert!(sentence.contains(words), "{sentence}");
+        assert!(sentence.contains(expected), "{sentence}");
     }
 }

@@ -16,7 +16,7 @@ fn last_move(lab: &Lab) -> Move {
 }
 
 #[track_caller]
-fn assert_words(trial: &Trial, sentence: &str, headline: &str) {
+fn assert_sentence_and_headline(trial: &Trial, sentence: &str, headline: &str) {
     assert_eq!(trial.sentence, sentence);
     assert_eq!(trial.headline(), headline);
 }
@@ -43,13 +43,13 @@ fn the_ring_moves_one_key_in_n_plus_one_and_modulo_all_the_others() {
                 && is_in_view(moved.alternatives[0].percent)
         })
     });
-    assert_words(
+    assert_sentence_and_headline(
         &ten,
         "With 10 nodes, 9.2% of the keys move instead of 24.6%, all to node K. Modulo hashing \
          would move 90.8%.",
         "9.2% of the keys moved was 24.6% with 3 nodes fullest node: 1.17 × its fair share",
     );
-    assert_words(
+    assert_sentence_and_headline(
         &many,
         "With 25 nodes, 3.9% of the keys move instead of 24.6%, all to node Z. Modulo hashing \
          would move 96.5%.",
@@ -63,7 +63,7 @@ fn modulo_hashing_moves_keys_between_the_old_nodes() {
         let moved = last_move(trial.after());
         moved.flow == Flow::Other && moved.percent > 70.0
     });
-    assert_words(
+    assert_sentence_and_headline(
         &trial,
         "With modulo hashing, 74.6% of the keys move instead of 24.6%. The fullest node has 1.05 \
          times its fair share instead of 1.12.",
@@ -77,7 +77,7 @@ fn virtual_nodes_bring_the_fullest_node_near_its_fair_share() {
         totals(trial.before()).fullest_over_mean < 1.2
             && totals(trial.after()).fullest_over_mean > 2.0
     });
-    assert_words(
+    assert_sentence_and_headline(
         &trial,
         "With 1 virtual node each, the fullest node has 2.11 times its fair share: 527 keys \
          instead of 281. Clients store 4 points instead of 400, and 52.7% of the keys move.",
@@ -92,7 +92,7 @@ fn on_a_ring_only_the_keys_of_a_node_that_leaves_move() {
         last_move(trial.after()).flow == Flow::AllFrom("C".into())
             && totals(trial.after()).misplaced == 0
     });
-    assert_words(
+    assert_sentence_and_headline(
         &trial,
         "With a node leaving, 39.1% of the keys move instead of 24.6%, all from node C. Modulo \
          hashing would move 67.2%.",
@@ -115,7 +115,7 @@ fn the_sentence_is_true_at_the_ends_of_the_settings() {
     let set = Changes::params;
     let none = Changes::NONE;
     let mut misses = Vec::new();
-    for (baseline, change, words) in [
+    for (baseline, change, expected) in [
         (none, none, "24.6% of the keys move, all to node D. Modulo"),
         (none, set(&[("nodes", "1")]), "With 1 node, "),
         (none, set(&[("keys", "1")]), "With 1 key, "),
@@ -145,8 +145,8 @@ fn the_sentence_is_true_at_the_ends_of_the_settings() {
     ] {
         let sentence = Trial::new(SYSTEM, baseline, change, None).sentence;
         println!("{sentence}");
-        if !sentence.contains(words) {
-            misses.push((words, sentence));
+        if !sentence.contains(expected) {
+            misses.push((expected, sentence));
         }
     }
     assert!(misses.is_empty(), "{misses:#?}");

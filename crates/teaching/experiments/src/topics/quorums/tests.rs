@@ -98,7 +98,7 @@ fn writing_to_all_replicas_makes_reads_faster_and_writes_slower() {
 
 #[test]
 fn writes_and_reads_each_fail_at_their_own_number_of_crashes() {
-    for (crashes, fail, words) in [
+    for (crashes, fail, expected) in [
         (1, [false, false], "Enough replicas are left"),
         (
             2,
@@ -116,7 +116,7 @@ fn writes_and_reads_each_fail_at_their_own_number_of_crashes() {
             let after = Store::of(trial.after());
             [after.reads.failed > 0, after.writes.failed > 0] == fail
         });
-        assert!(trial.sentence.contains(words));
+        assert!(trial.sentence.contains(expected));
         assert_eq!(trial.headline().starts_with("0 of"), fail == [false; 2]);
         assert_eq!(trial.headline().contains("writes failed"), fail[1]);
     }
@@ -139,17 +139,17 @@ fn loss_fails_some_requests_and_nothing_claims_otherwise() {
     );
     assert!(trial.sentence.contains("lost messages"));
     assert!(trial.headline().contains(&format!("{share} failed")));
-    let said = trial.view.mechanism.describe().join(" ");
+    let description = trial.view.mechanism.describe().join(" ");
     assert!(
-        said.contains("Writes may fail") && !said.contains("are available"),
-        "{said}"
+        description.contains("Writes may fail") && !description.contains("are available"),
+        "{description}"
     );
 }
 
 #[test]
 fn the_sentence_holds_at_the_ends_of_the_settings() {
-    let calm = Changes::params(&[("scenario", "workload")]);
-    for (baseline, change, words) in [
+    let plain_workload = Changes::params(&[("scenario", "workload")]);
+    for (baseline, change, expected) in [
         (
             Changes::NONE,
             Changes::params(&[("n", "1")]),
@@ -196,10 +196,14 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
             "Writes must reach 3",
         ),
         (CRASHES, QUORUMS_OF_ONE, "No request fails, where"),
-        (calm, QUORUMS_OF_ONE, "so one could be: set Traffic to"),
+        (
+            plain_workload,
+            QUORUMS_OF_ONE,
+            "so one could be: set Traffic to",
+        ),
     ] {
         let sentence = Trial::new("quorum", baseline, change, None).sentence;
         println!("{sentence}");
-        assert!(sentence.contains(words), "{sentence}");
+        assert!(sentence.contains(expected), "{sentence}");
     }
 }

@@ -24,12 +24,12 @@ fn ratio_of_rates(trial: &Trial) -> f64 {
 fn a_larger_bucket_passes_a_larger_burst_and_then_the_same_rate() {
     on_most_seeds("rate-limit", SMALL_BUCKET, LARGE_BUCKET, |trial| {
         let [before, after] = reports(trial).map(|report| report.burst.unwrap());
-        let words =
+        let expected =
             format!("burst is {after} instead of 1, and then it gets about 1 a second, as before");
         before == 1
             && after >= 50
             && (ratio_of_rates(trial) - 1.0).abs() < 0.15
-            && trial.sentence.contains(&words)
+            && trial.sentence.contains(&expected)
             && shows_totals(trial)
     });
 }
@@ -45,28 +45,28 @@ fn twice_the_refill_gives_twice_the_sustained_rate() {
 
 #[test]
 fn a_fixed_window_passes_up_to_twice_its_limit_across_a_boundary() {
-    let own = on_most_seeds("rate-limit", Changes::NONE, FIXED_WINDOW, |trial| {
+    let default_trial = on_most_seeds("rate-limit", Changes::NONE, FIXED_WINDOW, |trial| {
         let [before, after] = reports(trial).map(|report| report.peak);
-        let words = format!("gets {after} requests through in one second instead of {before}");
+        let expected = format!("gets {after} requests through in one second instead of {before}");
         before <= 6
             && (9..=10).contains(&after)
-            && trial.sentence.contains(&words)
+            && trial.sentence.contains(&expected)
             && trial.sentence.contains("window boundary")
             && trial
                 .headline()
                 .contains(&format!("at most {after} passed"))
     });
-    assert_eq!(Report::of(own.after()).peak, 10);
+    assert_eq!(Report::of(default_trial.after()).peak, 10);
 }
 
 #[test]
 fn a_shared_bucket_rejects_the_good_user_too() {
     on_most_seeds("rate-limit", Changes::NONE, SHARED, |trial| {
         let [before, after] = reports(trial).map(|report| report.good.rejected);
-        let words = format!("the good user has {after} requests rejected instead of 0");
+        let expected = format!("the good user has {after} requests rejected instead of 0");
         before == 0
             && after >= 2
-            && trial.sentence.contains(&words)
+            && trial.sentence.contains(&expected)
             && trial
                 .headline()
                 .contains(&format!("good user had {after} rejected"))

@@ -21,16 +21,16 @@ impl Backoff {
     /// The wait before the next retry, given the first wait and the number of retries so far.
     pub fn wait(self, first: Span, retries: u32, random: &mut Stream) -> Span {
         // Drawn under every policy, so that changing the policy does not shift later draws.
-        let share = random.unit();
-        let whole = Span(
+        let jitter = random.unit();
+        let exponential = Span(
             first
                 .as_nanos()
                 .saturating_mul(1 << retries.min(DOUBLINGS_MAX)),
         );
         match self {
             Self::None => Span::ZERO,
-            Self::Exponential => whole,
-            Self::Jitter => whole.scaled(share),
+            Self::Exponential => exponential,
+            Self::Jitter => exponential.scaled(jitter),
         }
     }
 }

@@ -105,7 +105,7 @@ const PLAYGROUND: Playground = Playground {
 };
 
 /// State history is recorded for this many nodes: the server and the first client.
-const RECORDED_MAX: usize = 2;
+const RECORDED_NODES_MAX: usize = 2;
 /// Goodput is the mean over this many seconds.
 const GOODPUT_SECONDS: usize = 10;
 /// The most clients that the text output lists.
@@ -114,8 +114,7 @@ const ROWS_MAX: usize = 10;
 /// The measurements and history that a run records for its metrics and views.
 #[derive(Clone)]
 pub struct Breaker {
-    /// Whether there is one client only.
-    alone: bool,
+    has_one_client: bool,
     roles: States<Role>,
     /// Second by second: requests that succeeded, and attempts that were sent or failed fast.
     calls: Rates<3>,
@@ -126,7 +125,7 @@ pub struct Breaker {
     /// Times that a breaker opened, and requests that one rejected, while the server was up.
     opened_while_up: u64,
     rejected_while_up: u64,
-    /// All breakers together, recorded as one node.
+    /// The history of how many breakers have tripped, stored as the states of a single node.
     tripped: States<Tripped>,
     last_end: Option<End>,
     journal: Journal,
@@ -137,7 +136,7 @@ pub struct Breaker {
     recovered_at: Option<Time>,
     failed_at: Option<Time>,
     /// The counts of recoveries and of failed calls at the last observation.
-    seen: [u64; 2],
+    last_counts: [u64; 2],
 }
 
 /// A node's state, as the timeline shows it.
@@ -152,7 +151,7 @@ enum Role {
     Down,
 }
 
-/// How many of a crowd's breakers are open or half-open.
+/// How many of the clients' breakers are open or half-open. `Most` means more than half.
 #[derive(Clone, Copy, PartialEq)]
 enum Tripped {
     None,
@@ -202,7 +201,7 @@ fn ok_percent(run: &Scene<Breaker>) -> f64 {
 }
 
 /// Attempts that were sent to the server and did not succeed.
-fn sent_in_vain(world: &World<Node>) -> u64 {
+fn failed_attempts(world: &World<Node>) -> u64 {
     let clients = world.nodes().iter().filter_map(Node::client);
     let open: usize = clients.map(|client| client.calls.open()).sum();
     world
@@ -290,7 +289,7 @@ impl System for Breaker {
         let mut tripped = States::default();
         tripped.record(Time::ZERO, [Tripped::None]);
         let system = Self {
-            alone: clients == 1,
+            has_one_client: clients == 1,
             roles: States::default(),
             calls: Rates::new(Span::from_secs(1), 1),
             outcomes: std::array::from_fn(|_| Count::covering(LONG_SECONDS)),
@@ -304,7 +303,7 @@ impl System for Breaker {
             failed_by_user: false,
             recovered_at: None,
             failed_at: None,
-            seen: [0; 2],
+            last_counts: [0; 2],
         };
         (system, World::new(settings, clients + 1, network, seed))
     }
@@ -329,7 +328,7 @@ impl System for Breaker {
     fn node_name(&self, node: NodeId) -> Label {
         match node {
             SERVER => "server".into(),
-            _ if self.alone => "client".into(),
+            _ if self.has_one_client => "client".into(),
             client => format!("c{}", client.0).into(),
         }
     }
@@ -360,13 +359,13 @@ impl System for Breaker {
 
     fn observe(&mut self, world: &World<Node>) {
         let now = world.now();
-        let recorded = world.ids().take(RECORDED_MAX);
+        let recorded = world.ids().take(RECORDED_NODES_MAX);
         self.roles.record(now, recorded.map(|id| role(world, id)));
         let count = |name| world.counter(name);
         self.calls
             .record(now, ["ok", "attempts", "spared"].map(count));
-        if self.alone {
-            let totals = [count("ok"), sent_in_vain(world), count("spared")];
+        if self.has_one_client {
+            let totals = [count("ok"), failed_attempts(world), count("spared")];
             for (outcome, total) in self.outcomes.iter_mut().zip(totals) {
                 outcome.record(now, total as u32);
             }
@@ -374,14 +373,14 @@ impl System for Breaker {
         }
         self.queue_max = self.queue_max.max(server(world).station.waiting());
         let [recoveries, failed] = ["recoveries", "failed"].map(count);
-        if recoveries != self.seen[0] {
+        if recoveries != self.last_counts[0] {
             self.recovered_at = Some(now);
             self.failed_at = None;
         }
-        if failed != self.seen[1] {
+        if failed != self.last_counts[1] {
             self.failed_at = self.recovered_at.and(Some(now));
         }
-        self.seen = [recoveries, failed];
+        self.last_counts = [recoveries, failed];
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
@@ -404,7 +403,7 @@ impl System for Breaker {
     fn node_title(run: &Scene<Self>, node: NodeId) -> String {
         match node {
             SERVER => "The server".into(),
-            _ if run.system.alone => "The client".into(),
+            _ if run.system.has_one_client => "The client".into(),
             client => format!("Client {}", client.0),
         }
     }

@@ -90,8 +90,8 @@ impl RateLimit {
 
     /// The most requests of one client that passed within a tenth of a window's length.
     fn at_once_max(&self) -> u32 {
-        let most = self.histories.iter().map(|history| history.at_once.max());
-        most.max().unwrap_or(0)
+        let peaks = self.histories.iter().map(|history| history.at_once.max());
+        peaks.max().unwrap_or(0)
     }
 
     fn percentiles(&self) -> Percentiles {
@@ -116,8 +116,8 @@ fn client_title(client: NodeId) -> &'static str {
     ["Good user", "Greedy user", "Bursty user"][client.index() - 1]
 }
 
-fn count(run: &Scene<RateLimit>, client: &str, what: &str) -> u64 {
-    run.counter(&format!("client.{client}.{what}"))
+fn count(run: &Scene<RateLimit>, client: &str, outcome: &str) -> u64 {
+    run.counter(&format!("client.{client}.{outcome}"))
 }
 
 /// How many requests of a client were sent, allowed and rejected.
@@ -132,7 +132,7 @@ fn allowance(run: &Scene<RateLimit>) -> f64 {
 }
 
 /// The word for a limiter's level, and the number of decimals to show.
-fn wording(algorithm: Algorithm) -> (&'static str, usize) {
+fn level_format(algorithm: Algorithm) -> (&'static str, usize) {
     match algorithm {
         Algorithm::TokenBucket => ("tokens", 1),
         Algorithm::LeakyBucket => ("queued", 1),
@@ -144,9 +144,9 @@ fn wording(algorithm: Algorithm) -> (&'static str, usize) {
 
 /// The level of a client's limiter in words: "0.5 of 5 tokens".
 fn level(run: &Scene<RateLimit>, client: NodeId) -> String {
-    let (what, decimals) = wording(run.config().algorithm);
+    let (unit, decimals) = level_format(run.config().algorithm);
     let level = run.system.history(client).gate.level(run.clock_of(SERVER));
-    format!("{level:.decimals$} of {} {what}", run.config().capacity)
+    format!("{level:.decimals$} of {} {unit}", run.config().capacity)
 }
 
 fn start(settings: Settings, seed: u64) -> (RateLimit, World<Node>) {
@@ -224,16 +224,16 @@ impl System for RateLimit {
         start(Settings::read(values), seed)
     }
 
-    /// E.g. "Token bucket" and "capacity 5, 5/s, per user".
+    /// The title and subtitle, such as "Token bucket" and "capacity 5, 5/s, per user".
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
-        let whose = match settings.key {
+        let scope = match settings.key {
             Key::User => "per user",
             Key::Address => "shared by all",
         };
         let capacity = settings.capacity;
         let refill = settings.refill;
-        let quota = format!("capacity {capacity}, {refill}/s, {whose}");
+        let quota = format!("capacity {capacity}, {refill}/s, {scope}");
         [settings.algorithm.label().into(), quota]
     }
 

@@ -9,7 +9,7 @@ use faultline_sim::{Span, Time};
 /// The longest stretch of time that a chart of steady traffic shows.
 pub const SHOWN_SECONDS: f64 = 40.0;
 /// Changes of a [`Count`] within this time are merged.
-const SLOT: Span = Span::from_millis(100);
+const SLOT_DURATION: Span = Span::from_millis(100);
 
 /// A whole number over time, which starts at zero.
 #[derive(Clone, Debug)]
@@ -37,14 +37,14 @@ impl Count {
     pub fn covering(seconds: f64) -> Self {
         Self {
             slots: VecDeque::new(),
-            slots_max: (seconds / SLOT.as_secs_f64()) as usize + 2,
+            slots_max: (seconds / SLOT_DURATION.as_secs_f64()) as usize + 2,
         }
     }
 
     pub fn record(&mut self, now: Time, value: u32) {
         match self.slots.back_mut() {
             Some(slot) if slot.value == value => {}
-            Some(slot) if now.since(slot.first_change) < SLOT => {
+            Some(slot) if now.since(slot.first_change) < SLOT_DURATION => {
                 slot.last_change = now;
                 slot.peak = slot.peak.max(value);
                 slot.value = value;
@@ -152,7 +152,7 @@ impl<const N: usize> Rates<N> {
     pub fn mean(&self, counter: usize, count: usize, now: Time) -> f64 {
         let steps = self.steps(counter, now);
         let latest = &steps[steps.len().saturating_sub(count)..];
-        latest.iter().fold(0.0, |sum, (_, grown)| sum + grown) / latest.len().max(1) as f64
+        latest.iter().fold(0.0, |sum, (_, growth)| sum + growth) / latest.len().max(1) as f64
     }
 
     /// A counter's growth in the period before each moment, up to now.
@@ -160,16 +160,16 @@ impl<const N: usize> Rates<N> {
         let steps = self.steps(counter, now);
         let mut line = vec![(0.0, 0.0)];
         let mut sum = 0.0;
-        for (index, (end, grown)) in steps.iter().enumerate() {
+        for (index, (end, growth)) in steps.iter().enumerate() {
             let expired = index.checked_sub(self.per_period);
-            sum += grown - expired.map_or(0.0, |old| steps[old].1);
+            sum += growth - expired.map_or(0.0, |old| steps[old].1);
             line.push((end.min(now.as_secs_f64()), sum));
         }
         // Include the unfinished step, so that a burst shows on the line at once, as it does in the
         // headline figure.
         let ahead = self.steps(counter, now + self.width);
         let latest = ahead.iter().rev().take(self.per_period);
-        let with_unfinished: f64 = latest.map(|(_, grown)| grown).sum();
+        let with_unfinished: f64 = latest.map(|(_, growth)| growth).sum();
         line.push((now.as_secs_f64(), with_unfinished.max(sum)));
         line
     }

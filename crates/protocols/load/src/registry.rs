@@ -103,7 +103,7 @@ const PLAYGROUND: Playground = Playground {
 };
 
 /// When the scenario's node is paused, and when it resumes.
-const FREEZE: (Time, Time) = (Time::from_secs(22), Time::from_secs(32));
+const PAUSE_INTERVAL: (Time, Time) = (Time::from_secs(22), Time::from_secs(32));
 /// The visualiser's text for an empty registry.
 const EMPTY_TEXT: &str = "No active nodes registered.";
 /// The text output has at most this many log lines, and this many rows.
@@ -118,7 +118,8 @@ pub struct Registry {
     states: States<State>,
     listed: Curve,
     running: Curve,
-    /// Entries that expired although their nodes were running, and how many theory predicts.
+    /// How many entries expired although their nodes were running. `expected` is the number that
+    /// theory predicts.
     expired_running: u32,
     expected: Integral,
     /// At the last observation: how many nodes could expire falsely, and the message loss in
@@ -130,7 +131,7 @@ pub struct Registry {
     /// The node that each recent call went to, and whether it was running.
     calls: Latest<(NodeId, bool)>,
     /// The counts of expired entries and of calls to nodes at the last observation.
-    seen: [u64; 2],
+    last_counts: [u64; 2],
     /// How many requests had finished at the last observation.
     calls_finished: u64,
     silence: Silence,
@@ -163,7 +164,7 @@ fn entries(world: &World<Node>) -> &LiteMap<NodeId, Time> {
     }
 }
 
-/// How long ago something was: "1.3s ago".
+/// Formats the time since `then`, such as "1.3s ago".
 fn age(now: Time, then: Time) -> String {
     format!("{:.1}s ago", now.since(then).as_secs_f64())
 }
@@ -281,7 +282,7 @@ impl System for Registry {
             detected: Span::ZERO,
             calls_to_dead: 0,
             calls: Latest::default(),
-            seen: [0; 2],
+            last_counts: [0; 2],
             calls_finished: 0,
             silence: Silence::default(),
             journal: Journal::default(),
@@ -302,16 +303,19 @@ impl System for Registry {
         ]
     }
 
-    /// The last node is paused for a while.
+    /// The scripted fault, if the settings have one: the last node is paused for a while.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         if Settings::read(values).scenario == process::Scenario::None {
             return Vec::new();
         }
         let node = NodeId(self.client.0 - 1);
         vec![
-            (FREEZE.0, OwnCommand::outage("pause", Fault::Pause { node })),
             (
-                FREEZE.1,
+                PAUSE_INTERVAL.0,
+                OwnCommand::outage("pause", Fault::Pause { node }),
+            ),
+            (
+                PAUSE_INTERVAL.1,
                 OwnCommand::outage("resume", Fault::Resume { node }),
             ),
         ]
@@ -348,20 +352,20 @@ impl System for Registry {
     fn observe(&mut self, world: &World<Node>) {
         let now = world.now();
         let counters = ["expired", "calls_sent"].map(|name| world.counter(name));
-        let expired = (counters[0] - self.seen[0]) as usize;
+        let expired = (counters[0] - self.last_counts[0]) as usize;
         for (.., line) in world.log().rev().take(expired).rev() {
             if let Line::Expired(node) = *line {
                 self.on_expiry(node, now);
             }
         }
-        if counters[1] != self.seen[1]
+        if counters[1] != self.last_counts[1]
             && let Node::Client(client) = world.node(self.client)
             && let Call::Calling(node) = client.last_call
         {
             self.calls_to_dead += u32::from(!world.is_up(node));
             self.calls.record(now, (node, world.is_up(node)));
         }
-        self.seen = counters;
+        self.last_counts = counters;
         let entries = entries(world);
         let state = |id| State {
             runs: world.is_up(id),
@@ -395,10 +399,11 @@ impl System for Registry {
             |run| {
                 // The next heartbeat's reply tells the node to register. Each lost heartbeat or
                 // reply costs one more period.
-                let patience = run.config().heartbeat_every.scaled(3.0) + run.config().timeout;
+                let grace_period = run.config().heartbeat_every.scaled(3.0) + run.config().timeout;
                 let mut states = run.system.states.current().iter();
-                !states
-                    .any(|(state, since)| state.is_missing() && run.now().since(*since) > patience)
+                !states.any(|(state, since)| {
+                    state.is_missing() && run.now().since(*since) > grace_period
+                })
             },
         );
         monitor.eventually_within(
@@ -448,12 +453,12 @@ impl System for Registry {
                 }
             }
             Node::Service(service) => {
-                let words = match (service.retry, service.listed) {
+                let status = match (service.retry, service.listed) {
                     (Some(_), _) => "waiting for the registry",
                     (None, true) => "registered",
                     (None, false) => "not registered",
                 };
-                into.state("own view", &words);
+                into.state("own view", &status);
             }
             Node::Client(client) => {
                 into.state("requests in flight", &client.open.len());

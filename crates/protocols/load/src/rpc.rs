@@ -39,7 +39,8 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<Rpc>()
 };
 
-/// Parameters for requests that are slow enough to follow by eye, and any others given.
+/// A scenario's parameters: a common set that makes requests slow enough to follow by eye, followed
+/// by those given.
 macro_rules! slow {
     ($($param:expr),*) => {
         &[("timeout", "2s"), ("latency", "400ms"), ("every", "1s"), $($param),*]

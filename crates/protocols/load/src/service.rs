@@ -100,11 +100,11 @@ const KEYS_MAX: usize = 64;
 /// How many of the balancer's latest picks are remembered.
 const PICKS_MAX: usize = 30;
 /// The interval between samples of the recent latencies.
-const LATENCIES_EVERY: Span = Span::from_secs(1);
+const SAMPLE_INTERVAL: Span = Span::from_secs(1);
 /// The inspector lists at most this many of the balancer's servers, or of a store's keys.
 const LISTED_MAX: usize = 12;
 /// The text output lists at most this many of the latest responses, and of the busiest servers.
-const ANSWERS_MAX: usize = 20;
+const RESPONSES_MAX: usize = 20;
 const ROWS_MAX: usize = 20;
 /// The percentage that one block of a bar stands for in the text output.
 const PERCENT_PER_BLOCK: f64 = 2.0;
@@ -125,11 +125,12 @@ pub fn expected_latency(values: &Values) -> Option<Span> {
 pub struct Service {
     /// The settings at the start of the run.
     settings: Rc<Settings>,
-    /// Excludes rejections. A request that timed out counts as its timeout.
+    /// The latencies of generated requests, excluding rejections. A request that timed out counts
+    /// as its timeout.
     latencies: Latencies,
     latest: Sampled<Option<Percentiles>>,
     /// Responses in the moving window, excluding rejections.
-    answers: Shares,
+    responses: Shares,
     /// The requests sent to each server in the moving window, and the last request number counted.
     assigned: Shares,
     last_assigned: u32,
@@ -203,7 +204,7 @@ fn members(run: &Scene<Service>) -> Vec<Member<'_>> {
         .system
         .assigned
         .counts(run.now(), (run.node_count() - first) as usize);
-    let all: f64 = counts.iter().map(|count| f64::from(*count)).sum();
+    let total: f64 = counts.iter().map(|count| f64::from(*count)).sum();
     let weight = |node| match settings.policy {
         Policy::Weighted => settings.weight_of(node),
         _ => 1.0,
@@ -241,7 +242,7 @@ fn members(run: &Scene<Service>) -> Vec<Member<'_>> {
             down: run.status(id) == Some(Status::Down),
             out,
             count,
-            share: f64::from(count) / all.max(1.0),
+            share: f64::from(count) / total.max(1.0),
             expected: has_theory.then_some(expected),
         }
     });
@@ -256,8 +257,8 @@ impl Service {
         let system = Self {
             settings: Rc::clone(&settings),
             latencies: Latencies::new(window),
-            latest: Sampled::new(LATENCIES_EVERY),
-            answers: Shares::new(window),
+            latest: Sampled::new(SAMPLE_INTERVAL),
+            responses: Shares::new(window),
             assigned: Shares::new(window),
             last_assigned: 0,
             assigned_total: Vec::new(),
@@ -269,7 +270,7 @@ impl Service {
             by_hand: None,
             load: Load::new(),
             succeeded: Rates::new(Span::from_secs(1), 1),
-            throughputs: Sampled::new(LATENCIES_EVERY),
+            throughputs: Sampled::new(SAMPLE_INTERVAL),
             timeouts: Curve::default(),
             roster: events::Roster::default(),
             journal: Journal::default(),
@@ -294,7 +295,7 @@ impl Service {
 
     /// Responses per second in the moving window.
     fn throughput(&self, now: Time) -> f64 {
-        per_second(&self.answers, self.settings.window, now)
+        per_second(&self.responses, self.settings.window, now)
     }
 
     /// The reply to the last manual request, if it got one.
@@ -303,8 +304,8 @@ impl Service {
     }
 }
 
-fn per_second(answers: &Shares, window: Span, now: Time) -> f64 {
-    match f64::from(answers.counts(now, 1)[0]) {
+fn per_second(responses: &Shares, window: Span, now: Time) -> f64 {
+    match f64::from(responses.counts(now, 1)[0]) {
         0.0 => 0.0,
         count => count / window.as_secs_f64().min(now.as_secs_f64()),
     }
@@ -429,7 +430,7 @@ impl System for Service {
         Self::start(Settings::read(values), seed)
     }
 
-    /// E.g. "Round robin" and "each in turn".
+    /// The title and subtitle, such as "Round robin" and "each in turn".
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         if let Some(titles) = unbalanced_titles(world) {
             return titles;
@@ -445,14 +446,14 @@ impl System for Service {
             _ => None,
         });
         let workers = pools.next().unwrap_or_default();
-        let mut rest = client(world).traffic(settings);
+        let mut subtitle = client(world).traffic(settings);
         if pools.all(|pool| pool == workers) {
             let each = if servers == 1 { "" } else { " each" };
-            rest = format!("{}{each}, {rest}", pluralise(workers, "worker"));
+            subtitle = format!("{}{each}, {subtitle}", pluralise(workers, "worker"));
         }
         // The title is the policy, because that is what distinguishes runs shown side by side.
         let [title, term] = match settings.policy {
-            Policy::None => return [nodes, rest],
+            Policy::None => return [nodes, subtitle],
             Policy::RoundRobin => ["Round robin", "each in turn"],
             Policy::Random => ["Random", "equal odds"],
             Policy::LeastConnections => ["Least connections", "the least busy"],
@@ -474,8 +475,8 @@ impl System for Service {
 
     fn node_count(&self, at_start: u32, placed: &[&str]) -> u32 {
         let added = placed.iter().filter(|command| **command == "add");
-        let most = self.settings.first_server().0 + SERVERS_MAX;
-        (at_start + added.count() as u32).min(most)
+        let max_nodes = self.settings.first_server().0 + SERVERS_MAX;
+        (at_start + added.count() as u32).min(max_nodes)
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
@@ -531,7 +532,7 @@ impl System for Service {
         self.active_max = self.active_max.max(reply.active);
         if !ended.by_hand {
             self.load.on_response(reply.active);
-            self.answers.record(now, 0);
+            self.responses.record(now, 0);
             let index = self.index(reply.node);
             if self.of_server.len() <= index {
                 self.of_server.resize(index + 1, Summary::default());
@@ -571,8 +572,9 @@ impl System for Service {
         self.latest.record(now, || latencies.recent(now));
         self.load.record(world);
         self.succeeded.record(now, [world.counter("requests_ok")]);
-        self.throughputs
-            .record(now, || per_second(&self.answers, self.settings.window, now));
+        self.throughputs.record(now, || {
+            per_second(&self.responses, self.settings.window, now)
+        });
         self.roster.observe(&mut self.journal, world);
     }
 
@@ -639,9 +641,9 @@ impl System for Service {
             }
             Node::Balancer(balancer) => {
                 let servers = run.node_count() - run.config().first_server().0;
-                let taking = format!("{} of {servers}", balancer.workers.len());
+                let in_service = format!("{} of {servers}", balancer.workers.len());
                 into.state("policy", &run.config().policy.label());
-                into.state("servers in service", &taking);
+                into.state("servers in service", &in_service);
                 for worker in balancer.workers.iter().take(LISTED_MAX) {
                     let name = run.name(worker.node);
                     let active = worker.active;
@@ -664,12 +666,12 @@ impl System for Service {
                 into.state("served", &server.served);
                 into.state("rejected", &server.refused);
                 for (worker, store) in (1..).zip(&server.stores) {
-                    let whose = match server.stores.len() {
+                    let prefix = match server.stores.len() {
                         1 => String::new(),
                         _ => format!("worker {worker}: "),
                     };
                     for (key, value) in store.iter().take(LISTED_MAX) {
-                        into.state("stores", &format!("{whose}{key} = {value}"));
+                        into.state("stores", &format!("{prefix}{key} = {value}"));
                     }
                 }
             }
@@ -700,7 +702,7 @@ impl System for Service {
             ),
         };
         let ends = ["requests_ok", "misses", "refused", "timeouts"].map(|name| run.counter(name));
-        let last: Vec<_> = run.log().rev().take(ANSWERS_MAX).collect();
+        let last: Vec<_> = run.log().rev().take(RESPONSES_MAX).collect();
         if let earlier @ 1.. = ends.iter().sum::<u64>() - last.len() as u64 {
             let _ = writeln!(out, "... {} earlier requests ...", grouped(earlier));
         }
@@ -731,7 +733,7 @@ impl System for Service {
     }
 }
 
-/// A row for each server: its requests in the moving window as a bar.
+/// Writes a row of text for each server, with a bar for its requests in the moving window.
 fn rows(settings: &Settings, mut members: Vec<Member<'_>>, out: &mut String) {
     let more = members.len().saturating_sub(ROWS_MAX);
     if more > 0 {

@@ -121,7 +121,7 @@ const PLAYGROUND: Playground = Playground {
 };
 
 /// The interval between samples of the recent latencies.
-const LATENCY_EVERY: Span = Span::from_millis(250);
+const SAMPLE_INTERVAL: Span = Span::from_millis(250);
 /// The inspector lists at most this many keys.
 const KEYS_MAX: usize = 8;
 
@@ -177,8 +177,8 @@ fn latency_ms(world: &World<Node>, share: f64) -> f64 {
 
 fn set_interval(run: &mut Scene<Stampede>, interval: Span) -> Result<(), CommandError> {
     if run.config().asks == Traffic::Once {
-        let why = "one burst has no rate; choose steady traffic first";
-        return Err(CommandError(why.into()));
+        let reason = "one burst has no rate; choose steady traffic first";
+        return Err(CommandError(reason.into()));
     }
     run.reconfigure(live::RATE_MARK).gap = interval;
     run.retitle();
@@ -260,7 +260,7 @@ impl System for Stampede {
             queue_max: 0,
             waiting: Count::default(),
             active_max: 0,
-            waits: Sampled::new(LATENCY_EVERY),
+            waits: Sampled::new(SAMPLE_INTERVAL),
             hits: 0,
             expiries: Expiries::default(),
             journal: Journal::default(),
@@ -268,7 +268,7 @@ impl System for Stampede {
         (system, World::new(settings, 3, network, seed))
     }
 
-    /// E.g. "Single flight" and "5 clients ask for user_42 at once".
+    /// The title and subtitle, such as "Single flight" and "5 clients ask for user_42 at once".
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
         let title = match settings.protection {
@@ -279,16 +279,16 @@ impl System for Stampede {
             1 => "one client asks".to_owned(),
             many => format!("{} clients ask", grouped(many.into())),
         };
-        let what = match settings.key_count {
+        let keys = match settings.key_count {
             1 => Key(0).to_string(),
             many => format!("{} keys", grouped(many.into())),
         };
-        let when = match settings.asks {
+        let timing = match settings.asks {
             Traffic::Once => "at once".to_owned(),
             Traffic::Again if settings.gap == live::NEVER => "only on command".to_owned(),
             Traffic::Again => format!("every {}", readable(Time::ZERO + settings.gap)),
         };
-        [title.into(), format!("{clients} for {what} {when}")]
+        [title.into(), format!("{clients} for {keys} {timing}")]
     }
 
     fn node_name(&self, node: NodeId) -> Label {
@@ -300,7 +300,7 @@ impl System for Stampede {
     }
 
     fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
-        let (node, down, command) = match words.verb() {
+        let (node, error_if_down, command) = match words.verb() {
             "ask" => (CLIENTS, "the clients are down", Command::Ask),
             "expire" => (APP, "the application is down", Command::Expire),
             "flush" => (APP, "the application is down", Command::Flush),
@@ -314,7 +314,7 @@ impl System for Stampede {
                 );
                 Ok(())
             } else {
-                Err(CommandError(down.into()))
+                Err(CommandError(error_if_down.into()))
             }
         };
         let verb = words.verb();
@@ -413,14 +413,14 @@ impl System for Stampede {
             }
             Node::App(app) => {
                 for (key, entry) in (0..).map(Key).zip(&app.cache).take(KEYS_MAX) {
-                    let held = match entry.map(|entry| entry.fresh_until) {
+                    let status = match entry.map(|entry| entry.fresh_until) {
                         Some(until) if run.clock_of(id) < until => {
                             format!("fresh until {}", readable(until))
                         }
                         Some(until) => format!("expired at {}", readable(until)),
                         None => "not cached".into(),
                     };
-                    into.state("key", &format!("{key}: {held}"));
+                    into.state("key", &format!("{key}: {status}"));
                 }
                 let queries = app.queries().filter(|query| !query.lost);
                 into.state("queries in flight", &queries.count());

@@ -1,4 +1,4 @@
-//! Reading a run's charts and events in tests.
+//! Test helpers that read a run's charts and events.
 
 use faultline_runtime::Lab;
 use faultline_runtime::testing::replay;
@@ -32,7 +32,7 @@ pub fn expect_events(lab: &Lab, expected: &[&str]) {
     let events = lab.latest_events(32);
     let mut remaining = events.iter().rev();
     for sentence in expected {
-        let is_found = remaining.any(|(_, words)| words == sentence);
+        let is_found = remaining.any(|(_, event)| event == sentence);
         assert!(is_found, "no {sentence:?} in {events:?}\n{}", replay(lab));
     }
 }

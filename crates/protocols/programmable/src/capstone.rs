@@ -73,7 +73,7 @@ pub static INFO: SystemInfo = SystemInfo {
 const RESTART_CLIENT: &str = "restart-client";
 /// The minimum and maximum message latency.
 const LATENCY: (Span, Span) = (Span::from_millis(5), Span::from_millis(15));
-/// The maximum number of visits by the chaos monkey.
+/// The maximum number of visits by the chaos monkey. At each visit it may crash one replica.
 const VISITS_MAX: u32 = 200;
 
 /// The capstone system: the checker, the chaos monkey, and the history that the views show.
@@ -83,7 +83,7 @@ pub struct Capstone {
     /// The program's current or most recent read or write.
     call: Option<Call>,
     /// The replica that the client sent its latest request to, and when.
-    asked: Option<(NodeId, Time)>,
+    last_request: Option<(NodeId, Time)>,
     /// Whether each node is up, and since when.
     up: States<bool>,
     monkey: Monkey,
@@ -119,9 +119,9 @@ impl Monkey {
 fn victim(run: &Scene<Capstone>, visit: u32, is_up: &dyn Fn(NodeId) -> bool) -> Option<NodeId> {
     let mut alive: Vec<_> = MACHINES.into_iter().filter(|id| is_up(*id)).collect();
     let killed = run.system.monkey.killed.iter().flatten();
-    let deaths = MACHINES.map(|id| killed.clone().filter(|victim| **victim == id).count());
-    let fewest = alive.iter().map(|id| deaths[id.index() - 1]).min();
-    alive.retain(|id| Some(deaths[id.index() - 1]) == fewest);
+    let crashes = MACHINES.map(|id| killed.clone().filter(|victim| **victim == id).count());
+    let fewest = alive.iter().map(|id| crashes[id.index() - 1]).min();
+    alive.retain(|id| Some(crashes[id.index() - 1]) == fewest);
     match alive.len() {
         _ if run.system.monkey.is_off => None,
         0 => None,
@@ -150,7 +150,7 @@ fn kill(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
 }
 
 /// Restarts the replica that the monkey crashed at this visit.
-fn bring_back(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
+fn restart_victim(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
     let empty_disk = run.config().returns == Return::Empty;
     match run.system.monkey.killed.get(visit as usize) {
         Some(Some(node)) if run.is_down(*node) => {
@@ -210,7 +210,7 @@ impl System for Capstone {
         let system = Self {
             judge: Judge::default(),
             call: None,
-            asked: None,
+            last_request: None,
             up: States::default(),
             monkey: Monkey::default(),
             client_restarts: 0,
@@ -229,7 +229,7 @@ impl System for Capstone {
         ["Your store".into(), String::new()]
     }
 
-    /// The monkey's visits.
+    /// Schedules the chaos monkey's crashes, and the restarts that follow them.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let settings = Settings::read(values);
         let mut script = Vec::new();
@@ -238,7 +238,7 @@ impl System for Capstone {
             at += settings.period;
             script.push((at, OwnCommand::new("kill", move |run| kill(run, visit))));
             if settings.returns != Return::Never {
-                let back = OwnCommand::new("bring back", move |run| bring_back(run, visit));
+                let back = OwnCommand::new("bring back", move |run| restart_victim(run, visit));
                 script.push((at + settings.after, back));
             }
         }
@@ -257,8 +257,8 @@ impl System for Capstone {
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
         Some(match words.verb() {
             "monkey" => match words.rest() {
-                "on" => Ok(monkey(true)),
-                "off" => Ok(monkey(false)),
+                "on" => Ok(monkey_command(true)),
+                "off" => Ok(monkey_command(false)),
                 _ => Err(CommandError("use monkey on or monkey off".into())),
             },
             RESTART_CLIENT => words.arguments::<0>(RESTART_CLIENT).map(|_| {
@@ -268,8 +268,8 @@ impl System for Capstone {
                     Ok(())
                 })
             }),
-            "put" | "get" => request(words, names),
-            "write" | "written" | "unwritten" | "read" | "found" => Ok(call(words)),
+            "put" | "get" => parse_request(words, names),
+            "write" | "written" | "unwritten" | "read" | "found" => Ok(parse_call(words)),
             _ => return None,
         })
     }
@@ -317,8 +317,8 @@ impl System for Capstone {
         } else {
             into.state("keys", &run.disk(id).len());
         }
-        for (key, held) in run.disk(id).iter() {
-            into.disk(key, held);
+        for (key, record) in run.disk(id).iter() {
+            into.disk(key, record);
         }
     }
 
@@ -330,7 +330,7 @@ impl System for Capstone {
     }
 }
 
-fn monkey(is_on: bool) -> OwnCommand<Capstone> {
+fn monkey_command(is_on: bool) -> OwnCommand<Capstone> {
     let text = if is_on { "monkey on" } else { "monkey off" };
     OwnCommand::new(text, move |run: &mut Scene<Capstone>| {
         run.system.monkey.is_off = !is_on;
@@ -341,7 +341,7 @@ fn monkey(is_on: bool) -> OwnCommand<Capstone> {
 }
 
 /// Parses `put A 3 test_key_1 value_1` or `get A test_key_1`: a request to one replica.
-fn request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, CommandError> {
+fn parse_request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, CommandError> {
     let text = format!("{} {}", words.verb(), words.rest());
     let usage =
         || CommandError("use put <node> <version> <key> <value>, or get <node> <key>".into());
@@ -359,9 +359,9 @@ fn request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, CommandE
         Ask::Put { to: node, key, new }
     };
     Ok(OwnCommand::new(text, move |run: &mut Scene<Capstone>| {
-        note_silence(run);
+        record_unresponsive_replica(run);
         run.ask(CLIENT, ask.clone())?;
-        run.system.asked = Some((node, run.now()));
+        run.system.last_request = Some((node, run.now()));
         if let (Ask::Put { key, .. }, Some(call)) = (&ask, &run.system.call)
             && call.written.is_none()
             && !call.is_over
@@ -377,9 +377,9 @@ fn request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, CommandE
 
 /// Records a replica that has not answered the call's latest request. The pings alone are not
 /// enough: they may not have detected the failure yet, and they miss a short partition altogether.
-fn note_silence(run: &mut Scene<Capstone>) {
+fn record_unresponsive_replica(run: &mut Scene<Capstone>) {
     let is_answered = matches!(run.node(CLIENT), Node::Client(client) if client.reply.is_some());
-    if let (Some(call), Some((replica, at))) = (&mut run.system.call, run.system.asked)
+    if let (Some(call), Some((replica, at))) = (&mut run.system.call, run.system.last_request)
         && !is_answered
         && at >= call.began
     {
@@ -389,7 +389,7 @@ fn note_silence(run: &mut Scene<Capstone>) {
 
 /// Parses the start of a call to the program (`write 7 test_key_7 value_7`, `read test_key_7`) or
 /// its result (`written`, `unwritten`, `found value_7`).
-fn call(words: &Words) -> OwnCommand<Capstone> {
+fn parse_call(words: &Words) -> OwnCommand<Capstone> {
     let text = format!("{} {}", words.verb(), words.rest());
     OwnCommand::new(text.trim().to_owned(), move |run: &mut Scene<Capstone>| {
         let words = Words::new(&text)?;
@@ -397,15 +397,15 @@ fn call(words: &Words) -> OwnCommand<Capstone> {
             "write" => {
                 let [iteration, key, value] = words.arguments("write <number> <key> <value>")?;
                 let number = iteration.parse().unwrap_or(0);
-                begin(run, key, Some((value.into(), number)))
+                begin_call(run, key, Some((value.into(), number)))
             }
-            "read" => begin(run, words.rest(), None),
-            _ => end(run, &words),
+            "read" => begin_call(run, words.rest(), None),
+            _ => end_call(run, &words),
         }
     })
 }
 
-fn begin(
+fn begin_call(
     run: &mut Scene<Capstone>,
     key: &str,
     written: Option<(Label, u64)>,
@@ -431,12 +431,12 @@ fn begin(
 }
 
 /// Ends the current read or write, and checks its result.
-fn end(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError> {
-    note_silence(run);
-    let begun = run.system.call.as_mut().filter(|call| !call.is_over);
-    let begun = begun.ok_or_else(|| CommandError("no read or write is in progress".into()))?;
-    begun.is_over = true;
-    let call = begun.clone();
+fn end_call(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError> {
+    record_unresponsive_replica(run);
+    let current = run.system.call.as_mut().filter(|call| !call.is_over);
+    let current = current.ok_or_else(|| CommandError("no read or write is in progress".into()))?;
+    current.is_over = true;
+    let call = current.clone();
     let key = &call.key;
     let Node::Client(client) = run.node(CLIENT) else {
         return Ok(());
@@ -452,11 +452,11 @@ fn end(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError> {
     };
     let judge = &mut run.system.judge;
     let (answer, line, event) = if let Some((value, number)) = &call.written {
-        let has_it = |id: &&NodeId| {
-            let held = run.world.disk(**id).get(key);
-            held.is_some_and(|held| held.value == *value)
+        let has_value = |id: &&NodeId| {
+            let record = run.world.disk(**id).get(key);
+            record.is_some_and(|record| record.value == *value)
         };
-        let copies = MACHINES.iter().filter(has_it).count();
+        let copies = MACHINES.iter().filter(has_value).count();
         let stored = words.verb() == "written";
         judge.wrote(&call, &over, stored, copies);
         let line = if stored {
@@ -471,22 +471,22 @@ fn end(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError> {
     } else {
         let found = Some(words.rest()).filter(|found| !found.is_empty());
         let found = found.map(Label::from);
-        let wrong = judge.wrong_reads.len();
-        let loses = run.world.config().returns == Return::Empty;
-        let counts = judge.read(&call, &over, found.as_ref(), loses);
-        let line = match (judge.wrong_reads.len() > wrong, &found) {
+        let wrong_before = judge.wrong_reads.len();
+        let loses_disk = run.world.config().returns == Return::Empty;
+        let is_recorded = judge.read(&call, &over, found.as_ref(), loses_disk);
+        let line = match (judge.wrong_reads.len() > wrong_before, &found) {
             (false, _) => String::new(),
             (true, Some(found)) => format!("❌ Error: {key} is not {found} any more"),
             (true, None) => format!("❌ Error: nothing was found for {key}"),
         };
-        let problem = match (judge.wrong_reads.len() > wrong, &found) {
+        let problem = match (judge.wrong_reads.len() > wrong_before, &found) {
             (true, Some(_)) => Some("returns a stale value"),
             (true, None) => Some("finds nothing, though it was written"),
-            (false, _) => (!counts).then_some("fails without a quorum"),
+            (false, _) => (!is_recorded).then_some("fails without a quorum"),
         };
         let event = problem.map(|problem| format!("A read of {key} {problem}."));
         let result = found.map(|found| found.to_string());
-        (counts.then_some(Action::Read { result }), line, event)
+        (is_recorded.then_some(Action::Read { result }), line, event)
     };
     if let Some(event) = event {
         log_event(run, &event);

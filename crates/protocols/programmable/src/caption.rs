@@ -20,7 +20,7 @@ impl Caption {
         Self { full, short, tone }
     }
 
-    /// Takes a row off the top of the pen's area.
+    /// Draws the caption in a row at the top of the pen's area, and removes that row from the area.
     pub fn paint(&self, pen: &mut Pen) {
         let (row, rest) = pen.area.split_top(pen.unit * 1.5);
         pen.area = rest;

@@ -62,9 +62,9 @@ pub static INFO: SystemInfo = SystemInfo {
 };
 
 /// The machines of a run without a program.
-const FIRST: [&str; 2] = ["DB1", "W1"];
+const DEFAULT_MACHINES: [&str; 2] = ["DB1", "W1"];
 /// How many of the first log lines, and of the last, the text output includes.
-const LINES: usize = 16;
+const LOG_LINES_MAX: usize = 16;
 /// The commands by which a program builds its design.
 const DESIGN_VERBS: [&str; 6] = [
     "database", "worker", "balancer", "attach", "route", "spread",
@@ -72,7 +72,7 @@ const DESIGN_VERBS: [&str; 6] = [
 /// The message latency, which is negligible.
 const LATENCY: Span = Span::from_micros(100);
 
-/// The machines that the program has bought, and the simulations run on them.
+/// The machines that the program has bought, and the simulations (attempts) that have run on them.
 #[derive(Clone, Debug, Default)]
 pub struct DataCenter {
     machines: Vec<Machine>,
@@ -83,7 +83,8 @@ pub struct DataCenter {
     progress: Progress,
     /// Whether a program builds the design.
     has_program: bool,
-    /// The user has injected a fault, so the machines watch for failures.
+    /// Whether the user has injected a fault, after which the machines run timeouts and health
+    /// checks.
     expects_faults: bool,
     /// The number of acknowledged updates for each user.
     saved: LiteMap<User, u32>,
@@ -100,8 +101,8 @@ pub struct DataCenter {
 struct Machine {
     kind: Kind,
     name: Label,
-    /// The machines that it hands its work to.
-    behind: Vec<NodeId>,
+    /// The machines that it passes its work to: a balancer's workers, or a worker's databases.
+    backends: Vec<NodeId>,
     /// For a balancer, which of those machines serves each user.
     routes: Vec<Route>,
 }
@@ -109,14 +110,14 @@ struct Machine {
 impl Machine {
     /// A worker's databases in ascending order, whichever order they were given in.
     fn shard(&self) -> Shard {
-        [self.behind.iter().min(), self.behind.iter().max()].map(Option::<&NodeId>::copied)
+        [self.backends.iter().min(), self.backends.iter().max()].map(Option::<&NodeId>::copied)
     }
 
     fn role(&self) -> Role {
         match self.kind {
             Kind::Database => Role::Database,
-            Kind::Worker => Role::Worker(self.behind.clone()),
-            Kind::Balancer => Role::Balancer(self.behind.clone()),
+            Kind::Worker => Role::Worker(self.backends.clone()),
+            Kind::Balancer => Role::Balancer(self.backends.clone()),
         }
     }
 }
@@ -143,7 +144,7 @@ impl DataCenter {
 
     /// The command that gives a balancer these routes.
     fn routing(&self, balancer: NodeId, routes: Vec<Route>) -> Order {
-        let workers = self.machine(balancer).behind.iter();
+        let workers = self.machine(balancer).backends.iter();
         Order::Route(
             routes,
             workers.map(|id| self.machine(*id).shard()).collect(),
@@ -151,9 +152,9 @@ impl DataCenter {
     }
 
     /// How many machines a balancer has behind it.
-    fn behind(&self, name: &str) -> usize {
+    fn backend_count(&self, name: &str) -> usize {
         let machine = self.machines.iter().find(|machine| *machine.name == *name);
-        machine.map_or(0, |machine| machine.behind.len())
+        machine.map_or(0, |machine| machine.backends.len())
     }
 
     fn cost(&self) -> u64 {
@@ -185,7 +186,11 @@ impl DataCenter {
             Line::Updated(user) => increment(&mut self.tally.stored, (user, node)),
             Line::Finished(user) => increment(&mut self.tally.acknowledged, user),
             Line::Abandoned(user)
-                if !self.machine(node).behind.iter().any(|id| world.is_up(*id)) =>
+                if !self
+                    .machine(node)
+                    .backends
+                    .iter()
+                    .any(|id| world.is_up(*id)) =>
             {
                 self.tally.stranded.get_or_insert((world.now(), node, user));
             }
@@ -216,8 +221,8 @@ fn complete_percent(run: &Scene<DataCenter>) -> f64 {
     }
     let disks: Vec<_> = run.ids().map(|id| &run.disk(id).profiles).collect();
     let has_all = |user: &User, saved: u32| {
-        let mut known = disks.iter().filter_map(|profiles| profiles.get(user));
-        known.any(|profile| profile.updates >= saved)
+        let mut copies = disks.iter().filter_map(|profiles| profiles.get(user));
+        copies.any(|profile| profile.updates >= saved)
     };
     let saved = run.system.saved.iter();
     let complete = saved.filter(|(user, saved)| has_all(user, **saved)).count();
@@ -377,7 +382,11 @@ impl System for DataCenter {
             USERS => "users".into(),
             _ => match self.machines.get(node.index() - 1) {
                 Some(machine) => machine.name.clone(),
-                None => FIRST.get(node.index() - 1).copied().unwrap_or("new").into(),
+                None => DEFAULT_MACHINES
+                    .get(node.index() - 1)
+                    .copied()
+                    .unwrap_or("new")
+                    .into(),
             },
         }
     }
@@ -385,8 +394,12 @@ impl System for DataCenter {
     fn node_count(&self, _: u32, _: &[&str]) -> u32 {
         // A program buys machines in any order, so a machine has no node ID until it has been
         // bought.
-        let given = if self.has_program { 0 } else { FIRST.len() };
-        1 + self.machines.len().max(given) as u32
+        let defaults = if self.has_program {
+            0
+        } else {
+            DEFAULT_MACHINES.len()
+        };
+        1 + self.machines.len().max(defaults) as u32
     }
 
     fn buys_machines(&self) -> bool {
@@ -397,9 +410,9 @@ impl System for DataCenter {
         if words.verb() == "rate" {
             return Some(rate::read(words));
         }
-        let is_own = DESIGN_VERBS.contains(&words.verb())
+        let is_datacenter_verb = DESIGN_VERBS.contains(&words.verb())
             || ["simulate", "lookup", "outage", "recover"].contains(&words.verb());
-        is_own.then(|| Ok(build_command(format!("{} {}", words.verb(), words.rest()))))
+        is_datacenter_verb.then(|| Ok(build_command(format!("{} {}", words.verb(), words.rest()))))
     }
 
     fn on_fault(run: &mut Scene<Self>, fault: &Fault) {
@@ -408,7 +421,7 @@ impl System for DataCenter {
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
         let now = world.now();
-        if self.first_lines.len() < LINES {
+        if self.first_lines.len() < LOG_LINES_MAX {
             self.first_lines.push((node, *line));
         }
         if let Some(attempt) = self
@@ -550,7 +563,7 @@ impl System for DataCenter {
             .map(|(node, line)| format_line(run, *node, line));
         let mut out: String = lines.collect();
         let rest = run.line_count() as usize - first.len();
-        let last: Vec<_> = run.log().rev().take(rest.min(LINES)).collect();
+        let last: Vec<_> = run.log().rev().take(rest.min(LOG_LINES_MAX)).collect();
         if rest > last.len() {
             out += "...\n";
         }
@@ -561,8 +574,8 @@ impl System for DataCenter {
         out.extend(lines);
         let last = run.system.attempts.last();
         let ran_to_end = last.filter(|attempt| attempt.overflow.is_none());
-        if let Some(why) = ran_to_end.and_then(|attempt| failure(run, attempt)) {
-            out += &format!("*** The design did not survive: {why}.\n");
+        if let Some(reason) = ran_to_end.and_then(|attempt| failure(run, attempt)) {
+            out += &format!("*** The design did not survive: {reason}.\n");
         }
         if let Some(end) = ran_to_end.and_then(|_| collapse::early_end(run)) {
             out += &format!("*** The run {end}.\n");
@@ -596,8 +609,8 @@ fn capacity_report(run: &Scene<DataCenter>) -> String {
         .iter()
         .filter(|attempt| attempt.rate > capacity)
         .filter_map(|attempt| Some((attempt.rate, failure(run, attempt)?)));
-    if let Some((rate, why)) = failures.min_by(|a, b| a.0.total_cmp(&b.0)) {
-        report += &format!(" At {} requests/s, {why}.", number(rate));
+    if let Some((rate, reason)) = failures.min_by(|a, b| a.0.total_cmp(&b.0)) {
+        report += &format!(" At {} requests/s, {reason}.", number(rate));
     }
     report + "\n"
 }
@@ -653,7 +666,7 @@ fn add(run: &mut Scene<DataCenter>, kind: Kind, to: Vec<NodeId>) -> Result<(), C
     machines.push(Machine {
         kind,
         name: format!("{}{number}", kind.sign()).into(),
-        behind: to,
+        backends: to,
         routes: Vec::new(),
     });
     let node = run.world.spawn();
@@ -676,7 +689,7 @@ fn attach(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError
     let workers = nodes(run, workers)?;
     run.ask(balancer, Order::Attach(workers.clone()))?;
     run.system.machines[balancer.index() - 1]
-        .behind
+        .backends
         .extend(workers);
     Ok(())
 }
@@ -685,25 +698,30 @@ fn attach(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError
 ///
 /// `spread LB1 40 1,2,1`: each request of the 41st user goes to one of these, chosen at random.
 fn route(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError> {
-    let [name, from, places] = words.arguments("route <balancer> <from> <places>")?;
+    let [name, from, positions] = words.arguments("route <balancer> <from> <places>")?;
     let balancer = balancer(run, name)?;
-    let bad = |_| CommandError("a worker's number must be a whole number".into());
-    let from: u16 = from.parse().map_err(bad)?;
-    let places: Result<Vec<u32>, _> = places.split(',').map(str::parse).collect();
-    let places = places.map_err(bad)?;
+    let not_a_number = |_| CommandError("a worker's number must be a whole number".into());
+    let from: u16 = from.parse().map_err(not_a_number)?;
+    let positions: Result<Vec<u32>, _> = positions.split(',').map(str::parse).collect();
+    let positions = positions.map_err(not_a_number)?;
     let machine = &mut run.system.machines[balancer.index() - 1];
-    let workers = machine.behind.len() as u32;
-    if places.iter().any(|place| !(1..=workers).contains(place)) {
+    let workers = machine.backends.len() as u32;
+    if positions
+        .iter()
+        .any(|position| !(1..=workers).contains(position))
+    {
         return Err(CommandError(format!(
             "{name} only has workers 1 to {workers}"
         )));
     }
     let per_user = match words.verb() {
-        "spread" => places.len(),
+        "spread" => positions.len(),
         _ => 1,
     };
     let users = (from..=u16::MAX).map(User);
-    let routes: Vec<Route> = users.zip(places.chunks(per_user).map(Rc::from)).collect();
+    let routes: Vec<Route> = users
+        .zip(positions.chunks(per_user).map(Rc::from))
+        .collect();
     machine.routes.extend_from_slice(&routes);
     run.ask(balancer, run.system.routing(balancer, routes))
 }

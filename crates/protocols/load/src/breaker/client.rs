@@ -10,7 +10,7 @@ use super::process::{Timer, Try};
 
 /// The range of the extra delay before a call, since a real program that sleeps between calls wakes
 /// a little late.
-const LATE_WAKING: (Span, Span) = (Span::from_micros(100), Span::from_millis(1));
+const WAKE_UP_JITTER: (Span, Span) = (Span::from_micros(100), Span::from_millis(1));
 
 /// An attempt that awaits the server's reply.
 #[derive(Clone, Copy, Debug)]
@@ -138,7 +138,7 @@ impl Client {
         let clock = out.clock();
         let mut permit = None;
         if self.breaker.is_some() {
-            permit = self.through_breaker(|breaker| breaker.ask(clock), out);
+            permit = self.update_breaker(|breaker| breaker.ask(clock), out);
             if permit.is_none() {
                 out.count("spared", 1);
                 return self.end_call(current, current.r#try - 1, End::FastFail, out);
@@ -200,7 +200,7 @@ impl Client {
                     breaker.fail(permit, clock)
                 }
             };
-            self.through_breaker(record, out);
+            self.update_breaker(record, out);
         }
         if end.is_ok() || current.r#try > out.config().retries {
             self.end_call(current, current.r#try, end, out);
@@ -229,26 +229,26 @@ impl Client {
             out.count("waited_ns", took.as_nanos());
         }
         out.log(Line::Over { end, tries, took });
-        let (least, most) = LATE_WAKING;
-        let late = out.random().span(least, most);
+        let (min, max) = WAKE_UP_JITTER;
+        let jitter = out.random().span(min, max);
         self.unfinished -= 1;
         let pause = out.config().pause;
         if out.config().arrivals == Calling::InTurn && pause != NEVER {
-            self.next = Some(out.set_timer(Timer::Next, pause + late));
+            self.next = Some(out.set_timer(Timer::Next, pause + jitter));
         }
     }
 
-    /// Runs `act` on the breaker, and logs any change of state.
-    fn through_breaker<R: Default>(
+    /// Runs `update` on the breaker, and logs any change of state.
+    fn update_breaker<R: Default>(
         &mut self,
-        act: impl FnOnce(&mut CircuitBreaker) -> R,
+        update: impl FnOnce(&mut CircuitBreaker) -> R,
         out: &mut Outbox<'_, Node>,
     ) -> R {
         let Some(breaker) = &mut self.breaker else {
             return R::default();
         };
         let from = breaker.state();
-        let result = act(breaker);
+        let result = update(breaker);
         let to = breaker.state();
         let failures = breaker.failures();
         if from != to {

@@ -35,15 +35,17 @@ pub const COMMANDS: &[CommandSpec] = &[
 pub fn read(words: &Words) -> ReadCommand<Breaker> {
     Some(match words.verb() {
         // `fail` with a node's name is left to the common command, which crashes that node.
-        "fail" if words.rest().is_empty() => Ok(ask(Ask::Fail)),
-        "recover" => words.arguments::<0>("recover").map(|_| ask(Ask::Recover)),
-        "errors" => errors(words),
+        "fail" if words.rest().is_empty() => Ok(user_command(Ask::Fail)),
+        "recover" => words
+            .arguments::<0>("recover")
+            .map(|_| user_command(Ask::Recover)),
+        "errors" => read_errors(words),
         "rate" | "every" => live::read_pace(words, "pause", RATE_MAX, set_interval)?,
-        _ => console::read_command(words)?.map(ask),
+        _ => console::read_command(words)?.map(user_command),
     })
 }
 
-fn errors(words: &Words) -> Result<OwnCommand<Breaker>, CommandError> {
+fn read_errors(words: &Words) -> Result<OwnCommand<Breaker>, CommandError> {
     let [text] = words.arguments(ERRORS_USAGE)?;
     let percent = number(
         text.trim_end_matches('%'),
@@ -75,16 +77,18 @@ fn set_interval(run: &mut Scene<Breaker>, interval: Span) -> Result<(), CommandE
 }
 
 /// The user's command to make the server fail or recover.
-fn ask(ask: Ask) -> OwnCommand<Breaker> {
+fn user_command(ask: Ask) -> OwnCommand<Breaker> {
     let text = match ask {
         Ask::Fail => "fail",
         Ask::Recover => "recover",
     };
-    OwnCommand::new(text, move |run| switch(run, ask, Origin::User))
+    OwnCommand::new(text, move |run| fail_or_recover(run, ask, Origin::User))
 }
 
 pub fn scripted(ask: Ask) -> OwnCommand<Breaker> {
-    OwnCommand::new("outage", move |run| switch(run, ask, Origin::Script))
+    OwnCommand::new("outage", move |run| {
+        fail_or_recover(run, ask, Origin::Script)
+    })
 }
 
 /// The source of a command to fail or recover.
@@ -94,13 +98,13 @@ enum Origin {
     Script,
 }
 
-fn switch(run: &mut Scene<Breaker>, ask: Ask, origin: Origin) -> Result<(), CommandError> {
+fn fail_or_recover(run: &mut Scene<Breaker>, ask: Ask, origin: Origin) -> Result<(), CommandError> {
     let by_user = origin == Origin::User;
     let command = match ask {
         Ask::Fail => Command::Fail,
         Ask::Recover => Command::Recover,
     };
-    let refused = match (ask, server(run).failing) {
+    let refusal = match (ask, server(run).failing) {
         (Ask::Fail, true) => "the server is already failing",
         (Ask::Recover, false) => "the server is not failing",
         (Ask::Recover, true) if run.system.failed_by_user && !by_user => return Ok(()),
@@ -112,5 +116,5 @@ fn switch(run: &mut Scene<Breaker>, ask: Ask, origin: Origin) -> Result<(), Comm
         }
         _ => "the server is down",
     };
-    Err(CommandError(refused.into()))
+    Err(CommandError(refusal.into()))
 }

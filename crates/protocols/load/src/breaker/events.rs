@@ -9,7 +9,7 @@ use super::process::{Ask, End, Failing, Line, Node, Outcome};
 use super::{Breaker, clients_in};
 
 /// A lone client's requests are logged individually if they are at least this far apart.
-const READABLE: Span = Span::from_millis(500);
+const LOG_INTERVAL_MIN: Span = Span::from_millis(500);
 
 pub fn command(ask: Ask, failing: Failing) -> &'static str {
     match (ask, failing) {
@@ -24,8 +24,8 @@ pub fn on_line(system: &mut Breaker, world: &World<Node>, client: NodeId, line: 
     let settings = world.config();
     let journal = &mut system.journal;
     match *line {
-        Line::Change { to, failures } if system.alone => {
-            journal.tell(now, change(to, failures, settings.threshold))
+        Line::Change { to, failures } if system.has_one_client => {
+            journal.tell(now, describe_change(to, failures, settings.threshold))
         }
         Line::Change {
             to: State::HalfOpen,
@@ -33,15 +33,15 @@ pub fn on_line(system: &mut Breaker, world: &World<Node>, client: NodeId, line: 
         } => {}
         Line::Change { to, .. } => {
             let count = clients_in(world, to);
-            let all = settings.clients;
+            let clients = settings.clients;
             let state = to.name();
-            if to == State::Closed && count == all as usize {
+            if to == State::Closed && count == clients as usize {
                 return journal.tell(now, "Every breaker is closed again.");
             }
             let verb = if to == State::Open { "opens" } else { "closes" };
             journal.sometimes(now, state, || {
                 format!(
-                    "Client {}'s breaker {verb}, making {count} of {all} {state}.",
+                    "Client {}'s breaker {verb}, making {count} of {clients} {state}.",
                     client.0
                 )
             });
@@ -52,17 +52,17 @@ pub fn on_line(system: &mut Breaker, world: &World<Node>, client: NodeId, line: 
                     format!("A request succeeds in {}.", seconds(took))
                 }
                 2.. if end != End::FastFail => {
-                    format!("A request {} on attempt {tries}.", outcome(end))
+                    format!("A request {} on attempt {tries}.", describe_outcome(end))
                 }
-                _ => format!("A request {}.", outcome(end)),
+                _ => format!("A request {}.", describe_outcome(end)),
             };
             let is_new = system.last_end.replace(end) != Some(end);
             let counts_towards_opening = settings.breaker && !end.is_ok() && end != End::FastFail;
-            if !system.alone && !end.is_ok() {
+            if !system.has_one_client && !end.is_ok() {
                 journal.sometimes(now, "failure", sentence);
-            } else if system.alone
+            } else if system.has_one_client
                 && (is_new || counts_towards_opening)
-                && journal.silence(now) >= READABLE
+                && journal.silence(now) >= LOG_INTERVAL_MIN
             {
                 journal.tell(now, sentence());
             } else {
@@ -72,7 +72,7 @@ pub fn on_line(system: &mut Breaker, world: &World<Node>, client: NodeId, line: 
     }
 }
 
-fn change(to: State, failures: u32, threshold: u32) -> String {
+fn describe_change(to: State, failures: u32, threshold: u32) -> String {
     match to {
         State::Open if failures > threshold => {
             "The probe fails, so the breaker opens again.".into()
@@ -86,7 +86,7 @@ fn change(to: State, failures: u32, threshold: u32) -> String {
     }
 }
 
-fn outcome(end: End) -> &'static str {
+fn describe_outcome(end: End) -> &'static str {
     match end {
         End::Replied(Outcome::Healthy) => "succeeds",
         End::Replied(Outcome::Failing) => "fails with a server error",

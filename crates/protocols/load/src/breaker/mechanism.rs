@@ -1,4 +1,5 @@
-//! The breaker at work: requests that pass its switch or are rejected, and its state machine.
+//! The diagram of the circuit breaker, which is drawn as an electrical switch that passes or
+//! rejects requests, and of its state machine.
 
 mod circuit;
 mod crowd;
@@ -38,7 +39,7 @@ pub(super) fn cluster(run: &Scene<Breaker>) -> Topology {
 }
 
 pub(super) fn diagram(run: &Scene<Breaker>) -> Mechanism {
-    let clients = if run.system.alone {
+    let clients = if run.system.has_one_client {
         Clients::One(Circuit::of(run))
     } else {
         Clients::Many(Crowd::of(run))
@@ -50,8 +51,9 @@ pub(super) fn diagram(run: &Scene<Breaker>) -> Mechanism {
 pub(super) fn interest(run: &Scene<Breaker>, flight: &Flight<'_, Message>) -> Interest {
     let (client, attempt) = attempt(run, flight);
     let is_probe = attempt.is_some_and(Attempt::is_probe);
-    let is_counted =
-        run.system.alone && run.config().breaker && matches!(flight.message, Message::Error { .. });
+    let is_counted = run.system.has_one_client
+        && run.config().breaker
+        && matches!(flight.message, Message::Error { .. });
     if is_counted || is_probe && client.0 <= FOLLOWED_CLIENTS {
         Interest::Notable
     } else {
@@ -169,24 +171,24 @@ impl BreakerDiagram {
 impl Diagram for BreakerDiagram {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         // There are few things to draw, so they grow to fill a large canvas.
-        let fitting = (pen.area.width / 48.0).min(pen.area.height / 26.0);
-        pen.unit = pen.unit.max(fitting.min(24.0));
+        let fitted_unit = (pen.area.width / 48.0).min(pen.area.height / 26.0);
+        pen.unit = pen.unit.max(fitted_unit.min(24.0));
         let unit = pen.unit;
         let mut area = pen.area;
         let breaker = self.machine.as_ref().filter(|_| pen.shows("breaker"));
         let is_crowd = matches!(self.clients, Clients::Many(_));
         let is_summarised = is_crowd && !pen.shows(CROWD_STATES);
         let machine = breaker.filter(|_| pen.shows("states") && !is_summarised);
-        let least_beside = if is_crowd { 48.0 } else { 72.0 };
-        let is_beside = area.height < 22.0 * unit && area.width > least_beside * unit;
-        let widest = if is_beside && machine.is_some() {
+        let min_width_beside = if is_crowd { 48.0 } else { 72.0 };
+        let is_beside = area.height < 22.0 * unit && area.width > min_width_beside * unit;
+        let max_width = if is_beside && machine.is_some() {
             96.0
         } else {
             64.0
         };
-        area = area.inset((area.width - widest * unit).max(0.0) / 2.0, 0.0);
-        let has_room = is_beside || machine.is_none() || area.height >= 22.0 * unit;
-        if has_room && pen.shows("caption") && breaker.is_some() == self.machine.is_some() {
+        area = area.inset((area.width - max_width * unit).max(0.0) / 2.0, 0.0);
+        let caption_fits = is_beside || machine.is_none() || area.height >= 22.0 * unit;
+        if caption_fits && pen.shows("caption") && breaker.is_some() == self.machine.is_some() {
             let (row, rest) = area.split_top(2.1 * unit);
             let style = pen.scaled(if pen.is_narrow() { 1.0 } else { 1.2 }, Tone::Ink);
             match breaker.filter(|_| is_summarised) {
@@ -272,7 +274,7 @@ fn decorate_server(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
             at.y += style.line_height();
         }
     }
-    let (words, command) = match node.status {
+    let (label, command) = match node.status {
         NodeStatus::Down => ("Restart", "restart server"),
         NodeStatus::Paused => ("Resume", "resume server"),
         NodeStatus::Up if node.filled => {
@@ -285,12 +287,12 @@ fn decorate_server(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
     let center = spot.center.moved(0.0, spot.half.1 + 1.25 * unit);
     let button = Rect::around(center, 2.2 * unit, 0.85 * unit);
     if button.bottom() <= layout.area.bottom() {
-        pen.button(button, words, Tone::Ink, command);
+        pen.button(button, label, Tone::Ink, command);
     }
 }
 
-/// An electrical switch between two contacts.
-fn switch(contacts: (Point, Point), state: State, stroke: Stroke, pen: &mut Pen) {
+/// Draws an electrical switch between two contacts.
+fn paint_switch(contacts: (Point, Point), state: State, stroke: Stroke, pen: &mut Pen) {
     let (hinge, contact) = contacts;
     let lift = match state {
         State::Closed => 0.0,

@@ -1,4 +1,5 @@
-//! The results: the outcomes of a lone client's requests, or a crowd's load and its successes.
+//! The results view: the outcome of each request of a single client or, for a crowd of clients, the
+//! load and the successes over time.
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{seconds, stretch, table};
@@ -19,7 +20,7 @@ use crate::charts::{failure_tone, heaps, if_tall, over_long_time};
 
 /// The chart omits the capacity if it is more than this many times the load, since showing it would
 /// flatten the other lines.
-const CAPACITY_IN_SIGHT: f64 = 4.0;
+const CAPACITY_TO_LOAD_MAX: f64 = 4.0;
 /// The share of the time between two requests that the mark of one takes.
 const MARK_WIDTH: f64 = 0.5;
 /// A half-open state shorter than this share of the run cannot be seen, so the legend omits it.
@@ -27,7 +28,8 @@ const VISIBLE_SHARE: f64 = 0.005;
 /// The table lists this many of the latest calls.
 const CALL_ROWS: usize = 6;
 
-/// E.g. "With a circuit breaker" and "fails fast, one retry at once".
+/// The run's title and subtitle, such as "With a circuit breaker" and "fails fast, one retry at
+/// once".
 pub(super) fn titles(settings: &Settings) -> [String; 2] {
     let [title, term] = if settings.breaker {
         ["With a circuit breaker", "fails fast"]
@@ -53,15 +55,15 @@ pub(super) fn titles(settings: &Settings) -> [String; 2] {
 
 pub(super) fn view(run: &Scene<Breaker>) -> View {
     let report = Report::of_scene(run);
-    let (headline, forms) = match report.measure {
-        Measure::Failures => (lone_headline(&report), lone_pictures(run)),
-        _ => (crowd_headline(&report), crowd_pictures(run, &report)),
+    let (headline, layouts) = match report.measure {
+        Measure::Failures => (single_client_headline(&report), single_client_charts(run)),
+        _ => (crowd_headline(&report), crowd_charts(run, &report)),
     };
     let [ok, sent] = ["ok", "attempts"].map(|name| grouped(run.counter(name)));
     let brief = text(format!("{ok} of {sent} attempts have succeeded."));
     View {
         headline,
-        stage: Picture::new(either(forms.into_iter().chain([brief]))),
+        stage: Picture::new(either(layouts.into_iter().chain([brief]))),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
         panels: vec![last_calls(run)],
@@ -69,17 +71,18 @@ pub(super) fn view(run: &Scene<Breaker>) -> View {
     }
 }
 
-/// How many requests were sent in vain, how long that took, and how many were rejected needlessly.
-fn lone_headline(report: &Report) -> Block {
-    let mut words = figure(grouped(report.failed))
+/// The headline for a single client: how many attempts failed after being sent, the time that they
+/// wasted, and how many were rejected although the server was up.
+fn single_client_headline(report: &Report) -> Block {
+    let mut headline = figure(grouped(report.failed))
         .tone(failure_tone(report.failed > 0))
         .and("failed after sending");
     if let Some(waited) = report.waited {
-        words = words.and(format!(", wasting {}", seconds(waited)));
+        headline = headline.and(format!(", wasting {}", seconds(waited)));
     }
     match report.rejected_while_up {
-        0 => words,
-        needless => words.and(format!(
+        0 => headline,
+        needless => headline.and(format!(
             ",\n{} rejected with the server up",
             grouped(needless)
         )),
@@ -112,7 +115,7 @@ fn with_outages(run: &Scene<Breaker>, y: Axis) -> Chart {
 /// The charts for a single client. It sends too few requests to plot a rate, so each request is a
 /// mark in the lane of its outcome. The mark of a request that timed out spans the wait. A short
 /// pane puts all marks in one lane.
-fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
+fn single_client_charts(run: &Scene<Breaker>) -> Vec<Block> {
     let settings = run.config();
     let title = if settings.retries == 0 {
         "Requests"
@@ -121,18 +124,18 @@ fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
     };
     let empty = with_outages(run, Axis::new(title, "one mark each"));
     let width = settings.pause.as_secs_f64().min(1.0) * MARK_WIDTH;
-    let timeouts = rises(&run.system.timeouts.line(run.now()));
+    let timeouts = step_times(&run.system.timeouts.line(run.now()));
     let kinds = [
         ("succeeded", REQUEST),
         ("failed", Tone::Bad),
         ("rejected", Tone::Muted),
     ];
-    let mut apart = empty;
-    let mut together = Vec::new();
+    let mut by_outcome = empty;
+    let mut all_marks = Vec::new();
     let mut sentences = Vec::new();
-    let shown = &run.system.outcomes[..2 + usize::from(settings.breaker)];
-    for ((what, tone), count) in kinds.into_iter().zip(shown) {
-        let ends = rises(&count.line(run.now()));
+    let counts = &run.system.outcomes[..2 + usize::from(settings.breaker)];
+    for ((outcome, tone), count) in kinds.into_iter().zip(counts) {
+        let ends = step_times(&count.line(run.now()));
         let marks = |label: &str| -> Vec<Stretch> {
             let mark = |end: &f64| {
                 if tone == Tone::Bad && timeouts.contains(end) {
@@ -143,35 +146,35 @@ fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
             };
             ends.iter().map(mark).collect()
         };
-        let label = format!("{} {what}", grouped(count.value().into()));
-        apart = apart.lane(&label, marks(""));
-        together.extend(marks(&label));
+        let label = format!("{} {outcome}", grouped(count.value().into()));
+        by_outcome = by_outcome.lane(&label, marks(""));
+        all_marks.extend(marks(&label));
         sentences.push(label + ".");
     }
-    let low = with_outages(run, Axis::new("", "")).lane("", together);
-    let apart = with_states(run, apart);
-    sentences.extend(apart.describe());
-    let apart = chart(apart).says(sentences.join(" "));
+    let compact = with_outages(run, Axis::new("", "")).lane("", all_marks);
+    let by_outcome = with_states(run, by_outcome);
+    sentences.extend(by_outcome.describe());
+    let by_outcome = chart(by_outcome).says(sentences.join(" "));
     // Require a tall pane even without a breaker. The chart then has two lanes instead of four and
     // would fit a shorter pane, so runs side by side could get different charts.
-    let apart = if settings.breaker {
-        apart
+    let by_outcome = if settings.breaker {
+        by_outcome
     } else {
-        if_tall(apart)
+        if_tall(by_outcome)
     };
-    vec![apart, chart(low)]
+    vec![by_outcome, chart(compact)]
 }
 
 /// The times at which a step line goes up.
-fn rises(corners: &[(f64, f64)]) -> Vec<f64> {
+fn step_times(corners: &[(f64, f64)]) -> Vec<f64> {
     let steps = corners.windows(2).filter(|pair| pair[1].1 > pair[0].1);
     steps.map(|pair| pair[1].0).collect()
 }
 
 /// The charts for many clients: the load over time or, in a short pane, only the counts behind the
 /// headline.
-fn crowd_pictures(run: &Scene<Breaker>, report: &Report) -> Vec<Block> {
-    let low = if report.measure == Measure::Recovery {
+fn crowd_charts(run: &Scene<Breaker>, report: &Report) -> Vec<Block> {
+    let compact = if report.measure == Measure::Recovery {
         let [ok, sent] = report.last_second;
         heaps(&[(ok, "succeeded", REQUEST), (sent, "sent", RETRY)])
     } else {
@@ -181,7 +184,7 @@ fn crowd_pictures(run: &Scene<Breaker>, report: &Report) -> Vec<Block> {
             (100 - ok, "in 100 failed", Tone::Bad),
         ])
     };
-    vec![if_tall(chart(with_states(run, load(run, report)))), low]
+    vec![if_tall(chart(with_states(run, load(run, report)))), compact]
 }
 
 /// The attempts that a crowd sends to the server, and the requests that succeed.
@@ -208,8 +211,9 @@ fn load(run: &Scene<Breaker>, report: &Report) -> Chart {
         "Capacity now"
     };
     let capacity = f64::from(settings.workers) / settings.work.as_secs_f64() / slowness;
-    let most = f64::from(settings.clients * (settings.retries + 1)) / settings.pause.as_secs_f64();
-    if capacity <= most * CAPACITY_IN_SIGHT {
+    let max_load =
+        f64::from(settings.clients * (settings.retries + 1)) / settings.pause.as_secs_f64();
+    if capacity <= max_load * CAPACITY_TO_LOAD_MAX {
         chart.level(label, capacity)
     } else {
         chart
@@ -221,14 +225,18 @@ fn with_states(run: &Scene<Breaker>, chart: Chart) -> Chart {
     if !run.config().breaker {
         return chart;
     }
-    if run.system.alone {
-        let least = run.now().as_secs_f64() * VISIBLE_SHARE;
+    if run.system.has_one_client {
+        let min_seconds = run.now().as_secs_f64() * VISIBLE_SHARE;
         let states =
             run.system
                 .roles
                 .of(SHOWN, run.now())
                 .filter_map(|(role, from, to)| match role {
-                    Role::Breaker(State::HalfOpen) if to.since(from).as_secs_f64() < least => None,
+                    Role::Breaker(State::HalfOpen)
+                        if to.since(from).as_secs_f64() < min_seconds =>
+                    {
+                        None
+                    }
                     Role::Breaker(state) => Some(stretch(from, to, label(state), tone(state))),
                     _ => None,
                 });
@@ -273,7 +281,7 @@ fn last_calls(run: &Scene<Breaker>) -> Panel {
         ("result", false),
         ("took (ms)", true),
     ];
-    if run.system.alone {
+    if run.system.has_one_client {
         let rows = rows.into_iter().map(|[at, _, end, took]| [at, end, took]);
         table("Latest requests", [end, result, took], rows)
     } else {

@@ -4,7 +4,7 @@ use faultline_runtime::{Lab, Scene};
 use faultline_sim::Span;
 
 use super::process::SERVER;
-use super::{Breaker, Role, ok_percent, sent_in_vain};
+use super::{Breaker, Role, failed_attempts, ok_percent};
 
 /// The quantity that a run's headline shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,7 +50,7 @@ impl Report {
         let system = &run.system;
         let now = run.now();
         let mut roles = system.roles.of(SERVER, now);
-        let measure = if system.alone {
+        let measure = if system.has_one_client {
             Measure::Failures
         } else if roles.any(|(role, ..)| role != Role::Works) {
             Measure::Recovery
@@ -63,7 +63,7 @@ impl Report {
             has_breaker: run.config().breaker,
             error_percent: run.config().error_rate_percent,
             sent: run.counter("attempts"),
-            failed: sent_in_vain(run),
+            failed: failed_attempts(run),
             waited: (timeouts > 0).then(|| run.config().timeout * timeouts),
             rejected: run.counter("spared"),
             rejected_while_up: system.rejected_while_up,

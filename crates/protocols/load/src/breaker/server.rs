@@ -6,7 +6,7 @@ use faultline_sim::{NodeId, Outbox, Span, TimerId, World};
 use super::process::{Ask, Failing, Message, Node, Outcome, Settings, Timer};
 
 /// The slowdown of a server that hangs, which is the largest that a station allows.
-const HANGING: f64 = 10_000.0;
+const HANG_SLOWDOWN: f64 = 10_000.0;
 
 #[derive(Clone, Debug)]
 pub struct Server {
@@ -56,14 +56,14 @@ impl Server {
         } else {
             out.random().percent(error_rate)
         };
-        let refused = if is_error {
+        let error = if is_error {
             out.count("errors", 1);
             Some(Outcome::Failing)
         } else {
-            let taken = self.station.arrive(out.own_time(), work, (from, number));
-            taken.err().map(|_| Outcome::Busy)
+            let admission = self.station.arrive(out.own_time(), work, (from, number));
+            admission.err().map(|_| Outcome::Busy)
         };
-        if let Some(outcome) = refused {
+        if let Some(outcome) = error {
             out.send(from, Message::Error { number, outcome });
         }
         self.schedule(out);
@@ -94,7 +94,7 @@ impl Server {
     /// Applies the current slowdown, and sets the timer for the next call to finish.
     pub fn schedule(&mut self, out: &mut Outbox<'_, Node>) {
         let hangs = self.failing && out.config().failing == Failing::Hang;
-        let slowness = if hangs { HANGING } else { out.slowness() };
+        let slowness = if hangs { HANG_SLOWDOWN } else { out.slowness() };
         self.station.set_slowness(out.own_time(), slowness);
         let Some(next) = self.station.next().filter(|_| !hangs) else {
             if let Some(timer) = self.timer.take() {

@@ -15,7 +15,7 @@ use super::circuit_breaker::State;
 use super::process::{End, Line, Outcome};
 use crate::testing::{expect_events, mechanism_on_a_phone, on_a_phone, peak_and_last};
 
-const GUIDE: Pairs = &[("2s", "fail"), ("13s", "recover")];
+const GUIDE_OUTAGE: Pairs = &[("2s", "fail"), ("13s", "recover")];
 
 fn state(lab: &Lab) -> MetricValue {
     lab.metrics().swap_remove(0).1
@@ -34,7 +34,7 @@ fn lines(lab: &Lab) -> Vec<(u64, Line)> {
 #[test]
 fn the_timeline_matches_the_workshop_measurement() {
     for seed in seeds(20, 100) {
-        let lab = run::<Breaker>(&[], GUIDE, "20s", seed);
+        let lab = run::<Breaker>(&[], GUIDE_OUTAGE, "20s", seed);
         let lines = lines(&lab);
         let change = |line: &(u64, Line)| match *line {
             (second, Line::Change { to, failures }) => Some((second, to, failures)),
@@ -49,9 +49,9 @@ fn the_timeline_matches_the_workshop_measurement() {
             (14, State::Closed, 0),
         ];
         assert_eq!(changes, expected, "{}", replay(&lab));
-        let ends = |wanted: End| -> Vec<u64> {
-            let is_wanted = |line: &Line| matches!(line, Line::Over { end, .. } if *end == wanted);
-            let found = lines.iter().filter(|(_, line)| is_wanted(line));
+        let ends = |target: End| -> Vec<u64> {
+            let is_target = |line: &Line| matches!(line, Line::Over { end, .. } if *end == target);
+            let found = lines.iter().filter(|(_, line)| is_target(line));
             found.map(|(second, _)| *second).collect()
         };
         assert_eq!(ends(End::Replied(Outcome::Failing)), [2, 3, 4, 9]);
@@ -68,7 +68,7 @@ fn the_timeline_matches_the_workshop_measurement() {
 
 #[test]
 fn a_call_that_fails_fast_sends_nothing_and_does_not_wait() {
-    let mut lab = run::<Breaker>(&[("failing", "hang")], &GUIDE[..1], "8s", 1);
+    let mut lab = run::<Breaker>(&[("failing", "hang")], &GUIDE_OUTAGE[..1], "8s", 1);
     // Three calls each wait for the one-second timeout, which is the cost of a hanging server to
     // its callers.
     let waited = number(&lab, "waited_ms");
@@ -82,7 +82,7 @@ fn a_call_that_fails_fast_sends_nothing_and_does_not_wait() {
     let after = ["messages_sent", "waited_ms"].map(|name| number(&lab, name));
     assert_eq!(after, [sent, waited]);
     let without = [("failing", "hang"), ("breaker", "off")];
-    let lab = run::<Breaker>(&without, &GUIDE[..1], "20s", 1);
+    let lab = run::<Breaker>(&without, &GUIDE_OUTAGE[..1], "20s", 1);
     assert_eq!(
         (number(&lab, "timeouts"), state(&lab)),
         (9.0, "none".into())
@@ -95,7 +95,7 @@ fn a_call_that_fails_fast_sends_nothing_and_does_not_wait() {
 #[test]
 fn a_call_does_not_count_as_failed_while_in_flight() {
     // The server hangs from 2 s, and the call sent then times out a second later.
-    let mut lab = run::<Breaker>(&[("failing", "hang")], &GUIDE[..1], "2500ms", 1);
+    let mut lab = run::<Breaker>(&[("failing", "hang")], &GUIDE_OUTAGE[..1], "2500ms", 1);
     expect_said(&lab, &["0 failed after sending"]);
     seek(&mut lab, "8s");
     expect_said(&lab, &["3 failed after sending, wasting 3.0"]);
@@ -174,7 +174,7 @@ fn retries_wait_twice_as_long_each_time_unless_they_fail_fast() {
     let expected = Span::from_millis(1_400)..Span::from_millis(1_470);
     assert!(expected.contains(&doubling), "{doubling}");
     assert!(jitter > at_once && jitter < doubling, "{jitter}");
-    let lab = run::<Breaker>(&[("retries", "3")], &GUIDE[..1], "12s", 1);
+    let lab = run::<Breaker>(&[("retries", "3")], &GUIDE_OUTAGE[..1], "12s", 1);
     let tries = |(_, line)| match line {
         Line::Over {
             end: End::FastFail,
@@ -235,7 +235,7 @@ fn a_client_that_restarts_begins_with_a_closed_circuit() {
 /// Covers sizes from one of two panes on a phone up to a large screen.
 #[test]
 fn the_state_is_named_at_every_size() {
-    let view = run::<Breaker>(&[], GUIDE, "3500ms", 1).view();
+    let view = run::<Breaker>(&[], GUIDE_OUTAGE, "3500ms", 1).view();
     let mut list = DisplayList::new();
     for width in (320..1_400).step_by(7) {
         for height in [220.3, 300.0, 371.7, 600.0] {
@@ -252,14 +252,14 @@ fn the_state_is_named_at_every_size() {
 #[track_caller]
 fn expect_described(lab: &Lab, expected: &[&str]) {
     let described = lab.view().mechanism.describe().join(" ");
-    for words in expected {
-        assert!(described.contains(words), "no {words:?} in {described}");
+    for phrase in expected {
+        assert!(described.contains(phrase), "no {phrase:?} in {described}");
     }
 }
 
 #[test]
 fn the_mechanism_shows_the_count_the_countdown_and_the_rejection() {
-    let mut lab = run::<Breaker>(&[], GUIDE, "3500ms", 1);
+    let mut lab = run::<Breaker>(&[], GUIDE_OUTAGE, "3500ms", 1);
     expect_described(
         &lab,
         &["closed and counts", "in a row is 2", "Request 4 failed"],
@@ -279,8 +279,8 @@ fn the_mechanism_shows_the_count_the_countdown_and_the_rejection() {
 
 #[test]
 fn a_goal_can_hide_the_caption_and_no_setting_is_on_the_stage() {
-    let view = run::<Breaker>(&[], GUIDE, "10500ms", 1).view();
-    let shown = |hidden: &str| {
+    let view = run::<Breaker>(&[], GUIDE_OUTAGE, "10500ms", 1).view();
+    let visible_labels = |hidden: &str| {
         let focus = Focus {
             hidden: vec![hidden.to_owned()],
             ..Focus::default()
@@ -288,15 +288,15 @@ fn a_goal_can_hide_the_caption_and_no_setting_is_on_the_stage() {
         let mut list = DisplayList::new();
         mechanism::paint(&view, Size::new(1_278.0, 390.0), &focus, &mut list);
         ["Threshold", "The probe failed"]
-            .map(|words| list.texts().iter().any(|text| text.starts_with(words)))
+            .map(|phrase| list.texts().iter().any(|text| text.starts_with(phrase)))
     };
-    assert_eq!(shown(CONTROLS), [false, true]);
-    assert_eq!(shown("caption"), [false, false]);
+    assert_eq!(visible_labels(CONTROLS), [false, true]);
+    assert_eq!(visible_labels("caption"), [false, false]);
 }
 
 #[test]
 fn playback_slows_down_for_the_probe_and_its_reply() {
-    let mut lab = run::<Breaker>(&[], GUIDE, "13500ms", 1);
+    let mut lab = run::<Breaker>(&[], GUIDE_OUTAGE, "13500ms", 1);
     let mut seen = Vec::new();
     for _ in 0..20 {
         lab.step();
@@ -332,9 +332,9 @@ fn the_mechanism_counts_a_crowds_breakers_and_its_queue() {
 fn chart_and_events_follow_the_breaker_through_an_outage() {
     let lab = run::<Breaker>(&[], &[("2s", "fail"), ("12s", "recover")], "18s", 42);
     for panes in [1, 2] {
-        let drawn = on_a_phone(&lab, panes);
-        for words in ["6 succeeded", "4 failed", "8 rejected"] {
-            assert!(drawn.contains(words), "no {words} in {drawn}");
+        let stage_text = on_a_phone(&lab, panes);
+        for phrase in ["6 succeeded", "4 failed", "8 rejected"] {
+            assert!(stage_text.contains(phrase), "no {phrase} in {stage_text}");
         }
     }
     expect_said(
@@ -362,14 +362,14 @@ fn chart_and_events_follow_the_breaker_through_an_outage() {
 
 #[test]
 fn a_storm_is_charted_as_load_without_success() {
-    let lab = run::<Breaker>(super::STORM, GUIDE, "25s", 1);
-    let earlier = run::<Breaker>(super::STORM, GUIDE, "24s", 1);
+    let lab = run::<Breaker>(super::STORM, GUIDE_OUTAGE, "25s", 1);
+    let earlier = run::<Breaker>(super::STORM, GUIDE_OUTAGE, "24s", 1);
     let sent = number(&lab, "attempts") - number(&earlier, "attempts");
     assert_eq!(peak_and_last(&lab, "Requests", "Sent").1, sent);
     assert!(sent > 100.0, "{sent}");
     assert_eq!(peak_and_last(&lab, "Requests", "Succeeded").1, 0.0);
     expect_said(&lab, &["Capacity is at 100."]);
-    let lab = run::<Breaker>(&super::STORM[1..], GUIDE, "25s", 1);
+    let lab = run::<Breaker>(&super::STORM[1..], GUIDE_OUTAGE, "25s", 1);
     let (_, ok) = peak_and_last(&lab, "Requests", "Succeeded");
     assert!(ok > 40.0, "{ok}");
     expect_said(
@@ -387,7 +387,7 @@ fn a_storm_is_charted_as_load_without_success() {
 
 #[test]
 fn a_phone_has_one_large_chart_or_none() {
-    let lab = run::<Breaker>(super::STORM, GUIDE, "25s", 1);
+    let lab = run::<Breaker>(super::STORM, GUIDE_OUTAGE, "25s", 1);
     assert!(on_a_phone(&lab, 1).contains("Capacity"));
     let shared = on_a_phone(&lab, 2);
     let (_, sent) = peak_and_last(&lab, "Requests", "Sent");
@@ -400,12 +400,12 @@ fn a_phone_has_one_large_chart_or_none() {
 #[test]
 fn a_crowd_without_its_state_machine_still_shows_the_threshold() {
     let lab = run::<Breaker>(&[("clients", "20"), ("threshold", "1")], &[], "1s", 1);
-    let shown = |hidden: &[&str]| {
+    let visible_labels = |hidden: &[&str]| {
         let list = mechanism_on_a_phone(&lab, hidden);
-        ["1 failure", "Half-open"].map(|words| list.texts().contains(&words))
+        ["1 failure", "Half-open"].map(|phrase| list.texts().contains(&phrase))
     };
-    assert_eq!(shown(&[]), [true, true]);
-    assert_eq!(shown(&["crowd-states"]), [true, false]);
+    assert_eq!(visible_labels(&[]), [true, true]);
+    assert_eq!(visible_labels(&["crowd-states"]), [true, false]);
 }
 
 #[test]

@@ -34,21 +34,21 @@ checkers![
     },
 ];
 
-/// Requests that arrive within this time arrive at once.
-const AT_ONCE: Span = Span::from_millis(5);
+/// Requests that arrive within this time of each other count as one burst.
+const BURST_WINDOW: Span = Span::from_millis(5);
 /// The most bursts per run in which one extra request may pass. A bucket that earns whole tokens
 /// can earn one in the middle of a burst and correctly admit one more request, but that is rare.
-const LUCKY_BURSTS_MAX: usize = 2;
+const BURSTS_WITH_EXTRA_MAX: usize = 2;
 
 /// The server's decision on one request.
 #[derive(Clone, Copy)]
-struct Decided {
+struct Decision {
     at: Time,
     has_passed: bool,
     response: MessageId,
 }
 
-impl Decided {
+impl Decision {
     const fn call(&self) -> Call {
         Call::sending(self.response, self.at)
     }
@@ -57,7 +57,7 @@ impl Decided {
 /// A user's name, and the decisions on its requests in order.
 struct User {
     name: String,
-    requests: Vec<Decided>,
+    requests: Vec<Decision>,
 }
 
 fn users(lab: &Lab) -> Result<Vec<User>, Breach> {
@@ -66,7 +66,7 @@ fn users(lab: &Lab) -> Result<Vec<User>, Breach> {
     let user = |client: NodeId| {
         let decided = |entry: &&Entry| match entry.kind {
             Kind::Sent { id, to, .. } if entry.node == Some(SERVER) && to == client => {
-                Some(Decided {
+                Some(Decision {
                     at: entry.time,
                     has_passed: entry.payload.as_ref()?.label() == "OK",
                     response: id,
@@ -83,7 +83,7 @@ fn users(lab: &Lab) -> Result<Vec<User>, Breach> {
 }
 
 /// The violation that shows first among all users.
-fn earliest(lab: &Lab, check: impl Fn(&User) -> Option<Breach>) -> Result<(), Breach> {
+fn earliest_violation(lab: &Lab, check: impl Fn(&User) -> Option<Breach>) -> Result<(), Breach> {
     let users = users(lab)?;
     let violations = users.iter().filter_map(check);
     violations
@@ -97,7 +97,7 @@ fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Breach> {
         let earned = quota.per_s * to.since(from).as_secs_f64();
         (f64::from(quota.capacity) + earned + slack) as usize
     };
-    earliest(lab, |user| {
+    earliest_violation(lab, |user| {
         let passed = user.requests.iter().filter(|request| request.has_passed);
         let (passed, calls): (Vec<_>, Vec<_>) =
             passed.map(|request| (request.at, request.call())).unzip();
@@ -108,22 +108,22 @@ fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Breach> {
             (0..passed.len()).find(|&last| (0..last).any(|first| excess(first, last) > 1.0))?;
         // Extend the reported period to the rest of the same burst, and choose the period with the
         // largest excess.
-        let end = passed.partition_point(|at| *at <= passed[last] + AT_ONCE);
+        let end = passed.partition_point(|at| *at <= passed[last] + BURST_WINDOW);
         let periods = (last..end).flat_map(|last| (0..last).map(move |first| (first, last)));
         let (first, last) = periods.max_by(|a, b| excess(a.0, a.1).total_cmp(&excess(b.0, b.1)))?;
         let (from, to) = (passed[first], passed[last]);
-        let when = if to.since(from) <= AT_ONCE * 2 {
+        let when = if to.since(from) <= BURST_WINDOW * 2 {
             format!("at once at {}", seconds(to))
         } else {
             format!("between {} and {}", seconds(from), seconds(to))
         };
         let count = last - first + 1;
         let user = &user.name;
-        let most = allowed(from, to);
-        let found = format!(
-            "{count} requests from {user} passed {when}. No more than {most} may pass in that time."
+        let limit = allowed(from, to);
+        let message = format!(
+            "{count} requests from {user} passed {when}. No more than {limit} may pass in that time."
         );
-        Some(Breach::new(found).in_call(calls[last]))
+        Some(Breach::new(message).in_call(calls[last]))
     })
 }
 
@@ -134,34 +134,35 @@ fn burst_limit(lab: &Lab, _: f64) -> Result<(), Breach> {
         for (index, first) in requests.iter().enumerate() {
             let before = index.checked_sub(1).map(|before| requests[before].at);
             let when = match before.map(|before| first.at.since(before)) {
-                Some(rest) if rest < quota.window() * 2 => continue,
-                Some(rest) => format!("After {:.1} s without a request,", rest.as_secs_f64()),
+                Some(idle) if idle < quota.window() * 2 => continue,
+                Some(idle) => format!("After {:.1} s without a request,", idle.as_secs_f64()),
                 None => "The new user".to_owned(),
             };
             let burst = &requests[index..];
-            let burst = &burst[..burst.partition_point(|request| request.at <= first.at + AT_ONCE)];
+            let burst =
+                &burst[..burst.partition_point(|request| request.at <= first.at + BURST_WINDOW)];
             let sent = burst.len();
             let passed = burst.iter().filter(|request| request.has_passed).count();
             if let Some(extra @ 1..) = passed.checked_sub(quota.capacity as usize) {
                 let at = seconds(first.at);
-                let found =
+                let message =
                     format!("{when} {name} sent {sent} at once at {at}, and {passed} passed.");
                 // Point at the call for the burst's first request, because that call refills the
                 // allowance.
                 too_large.push((
                     extra,
-                    Breach::new(found)
+                    Breach::new(message)
                         .at(burst[sent - 1].at)
                         .in_call(first.call()),
                 ));
             }
         }
     }
-    let is_systematic = too_large.len() > LUCKY_BURSTS_MAX;
-    let proven = too_large
+    let is_systematic = too_large.len() > BURSTS_WITH_EXTRA_MAX;
+    let conclusive = too_large
         .into_iter()
         .filter(|(extra, _)| is_systematic || *extra > 1);
-    let violations = proven.map(|(_, violation)| violation);
+    let violations = conclusive.map(|(_, violation)| violation);
     violations
         .min_by_key(|breach| breach.at)
         .map_or(Ok(()), Err)
@@ -170,7 +171,7 @@ fn burst_limit(lab: &Lab, _: f64) -> Result<(), Breach> {
 fn fair_share(lab: &Lab, _: f64) -> Result<(), Breach> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let period = quota.window() * 2;
-    earliest(lab, |User { name, requests }| {
+    earliest_violation(lab, |User { name, requests }| {
         let mut rejected = requests
             .iter()
             .enumerate()
@@ -187,16 +188,17 @@ fn fair_share(lab: &Lab, _: f64) -> Result<(), Breach> {
                 few => format!("that user had sent only {few} others in the last {period} s"),
             };
             let at = seconds(request.at);
-            let found = format!("At {at}, a request from {name} was rejected, although {history}.");
-            Some(Breach::new(found).in_call(request.call()))
+            let message =
+                format!("At {at}, a request from {name} was rejected, although {history}.");
+            Some(Breach::new(message).in_call(request.call()))
         })
     })
 }
 
-fn sustained_rate(lab: &Lab, least_per_s: f64) -> Result<(), Breach> {
+fn sustained_rate(lab: &Lab, min_per_s: f64) -> Result<(), Breach> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let window = quota.window().as_secs_f64();
-    earliest(lab, |User { name, requests }| {
+    earliest_violation(lab, |User { name, requests }| {
         let (first, last) = (requests.first()?.at, requests.last()?.at);
         let span = last.since(first).as_secs_f64();
         let sent = requests.len();
@@ -204,7 +206,7 @@ fn sustained_rate(lab: &Lab, least_per_s: f64) -> Result<(), Breach> {
             (requests.windows(2)).all(|pair| pair[1].at.since(pair[0].at) < quota.window());
         let passed = requests.iter().filter(|request| request.has_passed).count();
         // The last window may be incomplete.
-        let is_starved = (passed as f64) < least_per_s * (span - window);
+        let is_starved = (passed as f64) < min_per_s * (span - window);
         (is_steady && sent as f64 > quota.per_s * span && is_starved).then(|| {
             let rate = passed as f64 / span;
             Breach::new(format!(

@@ -12,10 +12,10 @@ const TIMEOUT: Span = Span::from_secs(5);
 /// A burst is aimed at the end of the first window that ends after this.
 const BURST_AFTER: Span = Span::from_secs(2);
 /// A request that must arrive before a window ends is sent this many mean latencies earlier.
-const AHEAD_LATENCIES: f64 = 2.0;
+const LEAD_LATENCIES: f64 = 2.0;
 /// The lead time for [`BurstTiming::Sweep`], in tenths of a window. It is just under one tenth, so
 /// that both halves of a burst arrive within a tenth of a window although latencies vary.
-const SWEEP_AHEAD: f64 = 0.9;
+const SWEEP_LEAD_TENTHS: f64 = 0.9;
 
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -158,21 +158,21 @@ fn count(what: &str, out: &mut Outbox<'_, Node>) {
 fn bursts(settings: &Settings) -> Vec<(Span, u32)> {
     let Span(window) = settings.quota.window();
     let end = window * BURST_AFTER.0.div_ceil(window);
-    let around = |end: u64, ahead: Span| {
+    let around = |end: u64, lead: Span| {
         let half = settings.burst / 2;
-        let before = Span(end.saturating_sub(ahead.0));
+        let before = Span(end.saturating_sub(lead.0));
         [(before, half), (Span(end), settings.burst - half)]
     };
     match settings.burst_timing {
         BurstTiming::AtOnce => vec![(Span(end + window / 2), settings.burst)],
-        BurstTiming::Boundary => around(end, settings.latency.scaled(AHEAD_LATENCIES)).into(),
+        BurstTiming::Boundary => around(end, settings.latency.scaled(LEAD_LATENCIES)).into(),
         BurstTiming::Sweep => {
             // A limiter's window may start at any offset, so each burst is shifted by a further
             // tenth of a window.
             let tenth = window / 10;
             let ends = (0..10).map(|turn| end + turn * (window + tenth));
-            let ahead = Span(tenth).scaled(SWEEP_AHEAD);
-            ends.flat_map(|end| around(end, ahead)).collect()
+            let lead = Span(tenth).scaled(SWEEP_LEAD_TENTHS);
+            ends.flat_map(|end| around(end, lead)).collect()
         }
     }
 }

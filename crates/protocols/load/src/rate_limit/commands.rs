@@ -14,7 +14,7 @@ use super::process::{Command, GOOD, GREEDY, SERVER, Settings};
 
 const BURST_USAGE: &str = "burst <node> [number]";
 /// The default and the maximum size of a `burst` command.
-const BURST: u32 = 12;
+const BURST_DEFAULT: u32 = 12;
 const BURST_MAX: u32 = 100;
 const RATE_MAX: f64 = 1_000.0;
 
@@ -44,7 +44,7 @@ pub const COMMANDS: &[CommandSpec] = &[
 pub fn read(words: &Words, names: Names) -> ReadCommand<RateLimit> {
     let every = |client, param| {
         let interval = live::read_interval(words, Settings::PARAMS, param)?;
-        Ok(pace(
+        Ok(interval_command(
             format!("{} {interval}", words.verb()),
             client,
             interval,
@@ -53,25 +53,25 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<RateLimit> {
     Some(match words.verb() {
         "burst" => burst(words, names),
         "rate" => live::read_rate(words, RATE_MAX)
-            .map(|rate| pace(format!("rate {rate}"), GREEDY, live::interval(rate))),
+            .map(|rate| interval_command(format!("rate {rate}"), GREEDY, live::interval(rate))),
         "bad-every" => every(GREEDY, "bad_every"),
         "good-every" => every(GOOD, "good_every"),
         _ => return None,
     })
 }
 
-fn pace(text: String, client: NodeId, interval: Span) -> OwnCommand<RateLimit> {
+fn interval_command(text: String, client: NodeId, interval: Span) -> OwnCommand<RateLimit> {
     OwnCommand::new(text, move |run: &mut Scene<RateLimit>| {
         let settings = run.reconfigure(live::RATE_MARK);
         let before = match client {
             GOOD => replace(&mut settings.good_every, interval),
             _ => replace(&mut settings.bad_every, interval),
         };
-        let held_from = run
+        let history_start = run
             .clock_of(SERVER)
             .0
             .saturating_sub(before.scaled(REQUESTS_MAX).0);
-        run.system.traced_from = run.system.traced_from.max(Time(held_from));
+        run.system.traced_from = run.system.traced_from.max(Time(history_start));
         run.world.command(client, Command::Rate);
         let sentence = format!("{} {}.", run.title(client), live::sends(interval));
         run.system.journal.tell(run.world.now(), sentence);
@@ -89,7 +89,7 @@ fn burst(words: &Words, names: Names) -> Result<OwnCommand<RateLimit>, CommandEr
         )));
     }
     let text = match requests {
-        BURST => format!("burst {}", names.of(client)),
+        BURST_DEFAULT => format!("burst {}", names.of(client)),
         _ => format!("burst {} {requests}", names.of(client)),
     };
     Ok(OwnCommand::new(text, move |run: &mut Scene<RateLimit>| {
@@ -104,7 +104,9 @@ fn burst(words: &Words, names: Names) -> Result<OwnCommand<RateLimit>, CommandEr
 /// The client and the number of requests in a `burst` command.
 fn read_burst<'a>(words: &Words<'a>) -> Result<(&'a str, u32), CommandError> {
     let Ok([node, number]) = words.arguments(BURST_USAGE) else {
-        return words.arguments(BURST_USAGE).map(|[node]| (node, BURST));
+        return words
+            .arguments(BURST_USAGE)
+            .map(|[node]| (node, BURST_DEFAULT));
     };
     match number.parse() {
         Ok(requests @ 1..=BURST_MAX) => Ok((node, requests)),

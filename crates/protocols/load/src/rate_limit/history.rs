@@ -15,7 +15,7 @@ const DECISIONS_MAX: usize = 250;
 /// this many.
 pub const REQUESTS_MAX: f64 = 150.0;
 /// Requests that pass within this share of a window count as passing at once.
-const AT_ONCE: f64 = 0.1;
+const BURST_WINDOW_SHARE: f64 = 0.1;
 
 /// The requests that passed until the first rejection.
 #[derive(Clone, Copy, Debug)]
@@ -53,7 +53,7 @@ impl History {
             at: Time::ZERO,
             decisions: VecDeque::new(),
             per_window: Peak::within(window),
-            at_once: Peak::within(window.scaled(AT_ONCE)),
+            at_once: Peak::within(window.scaled(BURST_WINDOW_SHARE)),
             passed: 0,
             last_passed: Time::ZERO,
             burst: None,

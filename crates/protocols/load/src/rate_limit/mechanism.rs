@@ -80,7 +80,7 @@ pub(super) fn interest(run: &Scene<RateLimit>, flight: &Flight<'_, Message>) -> 
     }
 }
 
-/// E.g. "sends 10/s".
+/// Describes a client's request rate, such as "sends 10/s". Empty if the client hardly sends.
 fn pace(every: Span) -> String {
     if every == NEVER {
         "stopped".into()
@@ -92,14 +92,14 @@ fn pace(every: Span) -> String {
 }
 
 /// A window's length, such as "1 s".
-fn window_words(settings: &Settings) -> String {
+fn window_label(settings: &Settings) -> String {
     seconds(settings.quota.window()).replace(".0 ", " ")
 }
 
 fn title(settings: &Settings) -> [String; 3] {
     let capacity = settings.capacity;
     let rate = settings.refill;
-    let window = window_words(settings);
+    let window = window_label(settings);
     let bucket = |verb| {
         let full = format!("capacity {capacity}, {verb} {rate} per second");
         [full, format!("holds {capacity}, {verb} {rate}/s")]
@@ -193,8 +193,8 @@ impl Diagram for Limiter {
         let [name, full, short] = &self.title;
         let mut at = title.at(0.0, 0.45);
         // The narration can highlight the whole name, or one of its words.
-        let is_whole = pen.is_marked(name);
-        for word in name.split(|letter| letter == ' ' && !is_whole) {
+        let is_name_marked = pen.is_marked(name);
+        for word in name.split(|letter| letter == ' ' && !is_name_marked) {
             at.x = pen.text(word, at, pen.body(Tone::Ink).bold()).right() + unit * 0.28;
         }
         at.x += unit * 0.2;
@@ -239,14 +239,14 @@ impl Diagram for Limiter {
         let mut sentences = vec![format!("{}: {}.", self.title[0], self.title[1])];
         let is_shared = self.gauges.len() == 1;
         for (gauge, trace) in self.gauges.iter().zip(&self.traces) {
-            let whose = if is_shared {
+            let owner = if is_shared {
                 "clients together"
             } else {
                 trace.client
             };
             sentences.push(format!(
                 "For the {}: {}.",
-                whose.to_lowercase(),
+                owner.to_lowercase(),
                 gauge.describe()
             ));
         }
@@ -293,14 +293,14 @@ impl Limiter {
             remove_node(&mut cluster, GOOD.0);
         }
         if has_own_gauges {
-            let level_with = |index| {
+            let port_y = |index| {
                 if is_beside {
                     place(index).y
                 } else {
                     row(rows, index, count).center().y
                 }
             };
-            places.extend((0..count).map(|index| Point::new(server.x, level_with(index))));
+            places.extend((0..count).map(|index| Point::new(server.x, port_y(index))));
             add_ports(&mut cluster, count);
         }
         let mut layout = ClusterLayout::at(&cluster, pen, area, &places, radius);
@@ -329,14 +329,15 @@ impl Limiter {
         let styles = [pen.small(Tone::Ink).bold(), pen.small(Tone::Muted)];
         for (lines, spot) in labels.iter().zip(&layout.spots).skip(1) {
             let mut at = spot.rect().at(0.5, 1.0).moved(0.0, unit * 0.75);
-            for (words, style) in lines
+            for (text, style) in lines
                 .iter()
                 .zip(styles)
-                .filter(|(words, _)| !words.is_empty())
+                .filter(|(text, _)| !text.is_empty())
             {
-                let ground = Rect::around(at, style.width(words) / 2.0, style.size * 0.55);
-                pen.list.rect(ground, 2.0, Some(Tone::Paper.into()), None);
-                pen.text(words, at, style.centered());
+                let background = Rect::around(at, style.width(text) / 2.0, style.size * 0.55);
+                pen.list
+                    .rect(background, 2.0, Some(Tone::Paper.into()), None);
+                pen.text(text, at, style.centered());
                 at.y += unit * 1.1;
             }
         }

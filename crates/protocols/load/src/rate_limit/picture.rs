@@ -20,7 +20,7 @@ use crate::recorders::SHOWN_SECONDS;
 
 /// The chart omits the limit if it is more than this many times the traffic, since showing it would
 /// flatten the other lines.
-const LIMIT_IN_SIGHT: f64 = 4.0;
+const LIMIT_TO_TRAFFIC_MAX: f64 = 4.0;
 const SENT: Tone = Tone::Series(2);
 
 pub(super) fn view(run: &Scene<RateLimit>) -> View {
@@ -113,13 +113,13 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
     let main = rates(run, client);
     let detail = running_totals(run);
     let [.., good_rejected] = tally(run, &run.name(GOOD));
-    let form = if good_rejected > 0 {
+    let layout = if good_rejected > 0 {
         let boxes = clients(run).map(|(_, id)| outcomes(run, id).boxed());
         either([if_tall(stacked(main, [detail])), column(boxes)])
     } else {
         either([with_detail(main, Some(detail)), outcomes(run, client)])
     };
-    Picture::new(either([form, column(clients(run).map(totals)).gap(0.3)]))
+    Picture::new(either([layout, column(clients(run).map(totals)).gap(0.3)]))
 }
 
 /// A dot for each of a client's requests.
@@ -146,11 +146,11 @@ fn rates(run: &Scene<RateLimit>, client: NodeId) -> Chart {
     let line = |counter| run.system.history(client).rates.line(counter, run.now());
     let sent = line(0);
     let refill = run.config().refill;
-    let most = sent.iter().map(|(_, rate)| *rate).fold(2.0, f64::max);
+    let peak = sent.iter().map(|(_, rate)| *rate).fold(2.0, f64::max);
     let chart = over_time(run, Axis::new(client_title(client), "requests per second"))
         .line(Line::new(passed_label(run), PASSED, line(1)).area())
         .line(Line::new("Sent", SENT, sent).dashed(Dash::Dashed));
-    if refill <= most * LIMIT_IN_SIGHT {
+    if refill <= peak * LIMIT_TO_TRAFFIC_MAX {
         chart.level("Sustained rate", refill)
     } else {
         chart

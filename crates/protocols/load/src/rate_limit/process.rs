@@ -189,12 +189,12 @@ impl Display for Line {
             Self::Answered(response) => return response.fmt(f),
         };
         let (name, title) = CLIENTS[client.index() - 1];
-        let what = match decision {
+        let outcome = match decision {
             Decision::Refuse { .. } => "⛔ BLOCKED (429) - Rate Limit Working!",
             Decision::Pass { .. } if name == "bad" => "✅ SUCCESS (200) - Server Vulnerable!",
             Decision::Pass { .. } => "✅ SUCCESS (200)",
         };
-        write!(f, "{title}: {what}")
+        write!(f, "{title}: {outcome}")
     }
 }
 

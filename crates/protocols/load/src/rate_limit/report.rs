@@ -8,7 +8,7 @@ use super::process::{GOOD, Key};
 use super::{RateLimit, client_title, tally};
 
 /// Fewer requests than this after a burst are too few to give a rate.
-const SUSTAINED_MIN: u64 = 3;
+const SUSTAINED_REQUESTS_MIN: u64 = 3;
 
 /// The outcomes of one user's requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ impl Report {
         };
         let sustained = history.burst.and_then(|burst| {
             let later = history.passed - burst.size;
-            let has_rate = later >= SUSTAINED_MIN && history.last_passed > burst.end;
+            let has_rate = later >= SUSTAINED_REQUESTS_MIN && history.last_passed > burst.end;
             has_rate.then(|| later as f64 / history.last_passed.since(burst.end).as_secs_f64())
         });
         Self {

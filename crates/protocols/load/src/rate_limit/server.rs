@@ -86,7 +86,7 @@ impl Server {
         let Some(program) = program.filter(|_| settings.algorithm == Algorithm::Custom) else {
             return gate.admit(now);
         };
-        let decision = ask(&**program, self.turn, client, now);
+        let decision = call_allow(&**program, self.turn, client, now);
         self.turn.number += 1;
         if matches!(decision, Decision::Pass { .. }) {
             gate.count(now);
@@ -100,7 +100,7 @@ impl Server {
 }
 
 /// Calls a learner's `allow(client, now)`. If the program fails, the request is rejected.
-fn ask(program: &dyn Program, turn: Turn, client: NodeId, now: Time) -> Decision {
+fn call_allow(program: &dyn Program, turn: Turn, client: NodeId, now: Time) -> Decision {
     let refuse = |seconds| Decision::Refuse {
         retry_after: Span::from_secs(1).scaled(seconds),
     };

@@ -63,12 +63,12 @@ fn a_shared_limit_rejects_the_good_user_too() {
 
 #[test]
 fn a_client_that_honours_retry_after_is_rarely_rejected() {
-    let of_bad = |honours| {
+    let greedy_counts = |honours| {
         let lab = run(&format!("honour_retry_after={honours}"), "", "20s");
         numbers(&lab, ["client.bad.allowed", "client.bad.rejected", "held"])
     };
     let ([allowed, refused, held_if_ignored], [allowed_if_honoured, refused_if_honoured, held]) =
-        (of_bad("off"), of_bad("on"));
+        (greedy_counts("off"), greedy_counts("on"));
     assert!(refused_if_honoured * 5.0 < refused && allowed_if_honoured > 0.75 * allowed);
     assert!(held > 50.0 && held_if_ignored == 0.0);
 }
@@ -84,8 +84,8 @@ fn a_leaky_bucket_delays_the_requests_that_pass() {
 #[test]
 fn a_command_makes_a_client_burst() {
     let mut lab = run("", "5500ms burst good", "10s");
-    let of_good = numbers(&lab, ["client.good.sent", "client.good.rejected"]);
-    assert_eq!(of_good, [22.0, 7.0]);
+    let good_counts = numbers(&lab, ["client.good.sent", "client.good.rejected"]);
+    assert_eq!(good_counts, [22.0, 7.0]);
     let error = lab.insert(Time::ZERO, "burst server").unwrap_err();
     let expected = "the server sends no requests; use burst good or bad";
     assert_eq!(error.to_string(), expected);
@@ -147,8 +147,8 @@ fn the_results_of_a_shared_limit_count_the_good_users_rejections() {
     let lab = run("key=address arrivals=poisson", "", "20s");
     let [good, bad] = numbers(&lab, ["client.good.rejected", "client.bad.rejected"]);
     testing::expect_said(&lab, &[&format!("the good user had {good} rejected")]);
-    let (_, drawn) = peak_and_last(&lab, "Passed so far", "Good, rejected");
-    assert_eq!(drawn, good);
+    let (_, charted) = peak_and_last(&lab, "Passed so far", "Good, rejected");
+    assert_eq!(charted, good);
     assert!(on_a_phone(&lab, 1).contains(&format!("{bad} rejected")));
 }
 

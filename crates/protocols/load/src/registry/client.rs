@@ -60,7 +60,7 @@ pub struct Client {
 impl Client {
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
         self.requests = out.first_number();
-        self.wait(out);
+        self.schedule_next(out);
     }
 
     /// Makes requests at the interval that the settings now have.
@@ -68,10 +68,10 @@ impl Client {
         if let Some(timer) = self.next.take() {
             out.cancel_timer(timer);
         }
-        self.wait(out);
+        self.schedule_next(out);
     }
 
-    fn wait(&mut self, out: &mut Outbox<'_, Node>) {
+    fn schedule_next(&mut self, out: &mut Outbox<'_, Node>) {
         let every = out.config().call_every;
         if every > Span::ZERO {
             self.next = Some(out.set_timer(Timer::Next, every));
@@ -79,7 +79,7 @@ impl Client {
     }
 
     pub fn next(&mut self, out: &mut Outbox<'_, Node>) {
-        self.wait(out);
+        self.schedule_next(out);
         self.requests = self.requests.wrapping_add(1);
         let request = self.requests;
         out.count("calls", 1);

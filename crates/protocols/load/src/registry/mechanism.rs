@@ -1,4 +1,5 @@
-//! Service discovery at work: heartbeats renew the registry's entries, and a client trusts them.
+//! The diagram of service discovery: the nodes, whose heartbeats renew their entries, the
+//! registry's table, and a client that looks nodes up in it.
 
 mod entries;
 
@@ -61,15 +62,15 @@ fn last_call(run: &Scene<Registry>) -> Call {
 }
 
 fn node(run: &Scene<Registry>, id: NodeId) -> TopologyNode {
-    let mut shown = TopologyNode::default();
+    let mut topology_node = TopologyNode::default();
     match run.node(id) {
         Node::Registry(_) => {
-            shown.kind = NodeKind::Box;
-            shown.label = "Registry".into();
+            topology_node.kind = NodeKind::Box;
+            topology_node.label = "Registry".into();
         }
         Node::Client(_) => {
             let call = last_call(run);
-            shown.state = match call {
+            topology_node.state = match call {
                 Call::None => String::new(),
                 Call::LookingUp => "looking up".into(),
                 Call::Calling(node) => format!("calling {}", name(node)),
@@ -79,21 +80,21 @@ fn node(run: &Scene<Registry>, id: NodeId) -> TopologyNode {
                 Call::NoneListed => "no node listed".into(),
             }
             .into();
-            shown.kind = NodeKind::Client;
-            shown.label = "Client".into();
-            shown.tone = if call.has_failed() { Tone::Bad } else { CALL };
+            topology_node.kind = NodeKind::Client;
+            topology_node.label = "Client".into();
+            topology_node.tone = if call.has_failed() { Tone::Bad } else { CALL };
         }
         Node::Service(_) => {
             let (state, _) = run.system.states.current()[id.index() - 1];
-            shown.label = id.0.to_string().into();
-            shown.filled = state.listed;
-            shown.tone = if state.listed { LISTED } else { Tone::Muted };
+            topology_node.label = id.0.to_string().into();
+            topology_node.filled = state.listed;
+            topology_node.tone = if state.listed { LISTED } else { Tone::Muted };
             if state.is_missing() {
-                shown.state = "unlisted".into();
+                topology_node.state = "unlisted".into();
             }
         }
     }
-    shown
+    topology_node
 }
 
 fn style(flight: &Flight<'_, Message>) -> MessageStyle {
@@ -128,21 +129,21 @@ struct RegistryDiagram(Entries);
 impl Diagram for RegistryDiagram {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         // There are few things to draw, so they grow to fill a large canvas.
-        let fitting = (pen.area.width / 48.0).min(pen.area.height / 26.0);
-        pen.unit = pen.unit.max(fitting.min(24.0));
+        let fitted_unit = (pen.area.width / 48.0).min(pen.area.height / 26.0);
+        pen.unit = pen.unit.max(fitted_unit.min(24.0));
         let unit = pen.unit;
         let is_narrow = pen.is_narrow();
         let entries = &self.0;
         pen.area = pen
             .area
             .inset((pen.area.width - 62.0 * unit).max(0.0) / 2.0, 0.0);
-        let mut drawn = cluster.clone();
+        let mut topology = cluster.clone();
         if !pen.shows("timers") {
-            drawn.timer_name = Default::default();
-            drawn.nodes.iter_mut().for_each(|node| node.timer = None);
+            topology.timer_name = Default::default();
+            topology.nodes.iter_mut().for_each(|node| node.timer = None);
         }
         if pen.area.height > 22.0 * unit {
-            pen.legend(&drawn);
+            pen.legend(&topology);
         }
         let (caption, body) = pen.area.split_top((pen.area.height * 0.09).max(1.8 * unit));
         let style = pen.scaled(if is_narrow { 1.0 } else { 1.2 }, Tone::Ink);
@@ -154,12 +155,12 @@ impl Diagram for RegistryDiagram {
         );
 
         // The client stands below the table if the canvas is high, and else to its left.
-        let is_high = body.height > 19.0 * unit;
-        let (upper, lower) = body.split_bottom(if is_high { 6.2 * unit } else { 0.0 });
+        let is_tall = body.height > 19.0 * unit;
+        let (upper, lower) = body.split_bottom(if is_tall { 6.2 * unit } else { 0.0 });
         let width = (body.width * 0.43).max(11.8 * unit);
         let table = upper.split_right(width).1.inset(0.4 * unit, 0.4 * unit);
         let left = body.x + if is_narrow { 6.3 } else { 7.0 } * unit;
-        let client = if is_high {
+        let client = if is_tall {
             Point::new(table.x + 1.2 * unit, lower.bottom() - 1.4 * unit)
         } else {
             Point::new(table.x - 6.5 * unit, body.bottom() - 1.2 * unit)
@@ -195,23 +196,23 @@ impl Diagram for RegistryDiagram {
         if pen.shows("client") {
             places.push(client);
         } else {
-            remove_last(&mut drawn);
+            remove_last(&mut topology);
         }
         let first_port = places.len();
         // Each node's link ends at its own row of the table.
         if let Some(ports) = entries.ports(table, unit).filter(|_| is_column) {
-            add_ports(&mut drawn, count);
+            add_ports(&mut topology, count);
             places.extend(ports);
         }
         let radius = (pitch * 0.36).min(1.5 * unit);
-        let mut layout = ClusterLayout::at(&drawn, pen, body, &places, radius);
+        let mut layout = ClusterLayout::at(&topology, pen, body, &places, radius);
         // Draw the registry and the client at a legible size, however small the other nodes are.
         layout.radius = radius.max(0.7 * unit);
         layout.spots[0].fill(table);
         for (spot, node) in layout
             .spots
             .iter_mut()
-            .zip(&mut drawn.nodes)
+            .zip(&mut topology.nodes)
             .skip(1)
             .take(count)
         {
@@ -226,23 +227,23 @@ impl Diagram for RegistryDiagram {
         for port in &mut layout.spots[first_port..] {
             port.half = (0.0, 0.0);
         }
-        drawn.nodes[0].label = Default::default();
+        topology.nodes[0].label = Default::default();
         if pen.shows("client") {
             layout.spots[count + 1].half = (1.4 * unit, 1.05 * unit);
-            let status = std::mem::take(&mut drawn.nodes[count + 1].state);
-            drawn.nodes[count + 1].label = Default::default();
+            let status = std::mem::take(&mut topology.nodes[count + 1].state);
+            topology.nodes[count + 1].label = Default::default();
             // When the client is beside the table, put both its labels low, where no link crosses
             // them.
-            let name = client.moved(1.9 * unit, if is_high { -0.55 } else { 0.6 } * unit);
+            let name = client.moved(1.9 * unit, if is_tall { -0.55 } else { 0.6 } * unit);
             pen.text("Client", name, pen.body(Tone::Ink).bold());
-            let style = pen.small(drawn.nodes[count + 1].tone);
-            if is_high {
+            let style = pen.small(topology.nodes[count + 1].tone);
+            if is_tall {
                 pen.text(&status, name.moved(0.0, 1.2 * unit), style)
             } else {
                 pen.text(&status, name.moved(-3.8 * unit, 0.0), style.right())
             };
         }
-        layout.paint(&drawn, pen);
+        layout.paint(&topology, pen);
         if cluster.nodes[0].status != NodeStatus::Down {
             entries.paint(table, pen);
         }

@@ -22,10 +22,14 @@ const LANES_MAX: u32 = 8;
 pub(super) fn view(run: &Scene<Registry>) -> View {
     let system = &run.system;
     let now = run.now();
-    let wrong = u64::from(system.expired_running);
+    let false_positives = u64::from(system.expired_running);
     let counts = [
-        ("stopped", Tone::Ok, run.counter("expired") - wrong),
-        ("running", Tone::Bad, wrong),
+        (
+            "stopped",
+            Tone::Ok,
+            run.counter("expired") - false_positives,
+        ),
+        ("running", Tone::Bad, false_positives),
     ];
     let mut expired = bars("Entries that expired", "entries", counts);
     if let Panel::Bars(bars) = &mut expired {
@@ -42,8 +46,9 @@ pub(super) fn view(run: &Scene<Registry>) -> View {
     }
 }
 
-/// How many requests have gone to a dead node since it failed or, if no dead node is listed, how
-/// many running nodes are. On a lossy network, the number of false positives instead.
+/// The headline: how many requests have gone to a dead node since it failed or, if no dead node is
+/// listed, how many running nodes are listed. On a lossy network, it gives the number of false
+/// positives instead.
 fn headline(run: &Scene<Registry>) -> Block {
     let system = &run.system;
     if system.expected.total(run.now()) > 0.0 {
@@ -59,23 +64,24 @@ fn headline(run: &Scene<Registry>) -> Block {
     let Some(since) = dead.map(|(_, since)| *since).min() else {
         let listed = system.count(|state| state.runs && state.listed);
         let running = system.count(|state| state.runs);
-        let words = match system.count(|state| !state.runs) {
+        let caption = match system.count(|state| !state.runs) {
             0 => "running nodes\nare listed".to_owned(),
             1 => "running nodes are listed;\n1 other is not running".to_owned(),
             others => format!("running nodes are listed;\n{others} others are not running"),
         };
-        return figure(format!("{listed} of {running}")).and(words);
+        return figure(format!("{listed} of {running}")).and(caption);
     };
     let calls = system.calls.iter().filter(|(at, _)| *at >= since);
-    let (all, in_vain) = calls.fold((0, 0), |(all, in_vain), (_, (_, answered))| {
-        (all + 1, in_vain + u32::from(!answered))
+    let (total, to_dead) = calls.fold((0, 0), |(total, to_dead), (_, (_, answered))| {
+        (total + 1, to_dead + u32::from(!answered))
     });
-    figure(format!("{in_vain} of {all}"))
-        .tone(failure_tone(in_vain > 0))
+    figure(format!("{to_dead} of {total}"))
+        .tone(failure_tone(to_dead > 0))
         .and("requests since the failure\nwent to a failed node")
 }
 
-/// A lane for each node or, without the room for that, only how many are listed.
+/// The results picture: a lane for each node or, if those do not fit, only how many nodes are
+/// listed.
 fn stage(run: &Scene<Registry>) -> Picture {
     let full =
         (run.config().nodes <= LANES_MAX).then(|| with_detail(lanes(run), Some(silence(run))));
@@ -83,14 +89,14 @@ fn stage(run: &Scene<Registry>) -> Picture {
         run.system.count(|state| state.listed),
         run.system.count(|state| state.runs),
     ];
-    let low = heaps(&[
+    let compact = heaps(&[
         (listed as u64, "listed", LISTED),
         (running as u64, "running", Tone::Ink),
     ]);
     let brief = text(format!("Nodes: {listed} listed, {running} running"));
     Picture::new(either(full.into_iter().chain([
         if_tall(chart(counts(run))),
-        low,
+        compact,
         brief,
     ])))
 }
@@ -142,13 +148,13 @@ fn table_of_entries(run: &Scene<Registry>) -> Panel {
     let now = run.clock_of(REGISTRY);
     let ttl = run.config().ttl;
     let mut entries: Vec<(NodeId, Time)> = entries(run).iter().map(|(id, at)| (*id, *at)).collect();
-    let all = entries.len();
-    let title = match all {
+    let total = entries.len();
+    let title = match total {
         0 => EMPTY_TEXT.into(),
-        _ if all > ROWS_MAX as usize => {
+        _ if total > ROWS_MAX as usize => {
             entries.sort_by_key(|(node, last_seen)| (*last_seen, *node));
             entries.truncate(ROWS_MAX as usize);
-            format!("The {ROWS_MAX} of {all} entries closest to expiry")
+            format!("The {ROWS_MAX} of {total} entries closest to expiry")
         }
         _ => "Registry entries".into(),
     };

@@ -35,8 +35,8 @@ fn a_crashed_node_expires_three_to_six_seconds_later() {
     // Heartbeats are two seconds apart, and prunes one second.
     let all = found.iter().all(|ms| (3_000.0..=6_050.0).contains(ms));
     assert!(all, "{found:?}");
-    let some = |low: f64, high: f64| found.iter().any(|ms| (low..high).contains(ms));
-    assert!(some(3_000.0, 4_100.0) && some(4_900.0, 6_050.0));
+    let any_between = |low: f64, high: f64| found.iter().any(|ms| (low..high).contains(ms));
+    assert!(any_between(3_000.0, 4_100.0) && any_between(4_900.0, 6_050.0));
 }
 
 #[test]
@@ -113,19 +113,22 @@ fn false_positives_agree_with_theory() {
         }
         // Allow four standard errors of the count, plus 3% for effects that the theory ignores.
         let margin = 4.0 * expected.sqrt() + 0.03 * expected;
-        let off = (measured - expected).abs();
-        assert!(off < margin, "{set:?}: {measured}, expected {expected}");
+        let difference = (measured - expected).abs();
+        assert!(
+            difference < margin,
+            "{set:?}: {measured}, expected {expected}"
+        );
         assert!(expected > 300.0, "too few to tell: {expected}");
     }
 }
 
 #[test]
 fn a_longer_ttl_gives_fewer_false_positives_and_slower_detection() {
-    let wrong = |ttl| {
+    let false_positives = |ttl| {
         let set = [("ttl", ttl), ("loss", "20"), ("nodes", "20"), NO_FAULT];
         number(&run::<Registry>(&set, &[], "1000s", 1), "expired_running")
     };
-    assert!(wrong("5s") > 20.0 * wrong("15s").max(1.0));
+    assert!(false_positives("5s") > 20.0 * false_positives("15s").max(1.0));
     let detected = |ttl| {
         let lab = run::<Registry>(&[("ttl", ttl)], &[("10s", "kill node1")], "40s", 1);
         number(&lab, "detected_ms")
@@ -230,8 +233,8 @@ fn the_mechanism_lists_a_dead_node_until_its_entry_expires() {
 fn the_cluster_marks_a_running_node_that_is_not_listed() {
     let view = run::<Registry>(&[("unknown_heartbeat", "200")], &[], "40s", 1).view();
     let nodes = view.cluster.nodes[1..3].iter();
-    let shown: Vec<_> = nodes.map(|node| (node.filled, &*node.state)).collect();
-    assert_eq!(shown, [(true, ""), (false, "unlisted")]);
+    let states: Vec<_> = nodes.map(|node| (node.filled, &*node.state)).collect();
+    assert_eq!(states, [(true, ""), (false, "unlisted")]);
     assert!(view.mechanism.describe()[0].starts_with("Node 2 is running, but"));
 }
 

@@ -1,4 +1,5 @@
-//! A remote call at work: where a request or its reply is lost, and the timer that retries it.
+//! The diagram of a remote call: it shows where a request or its reply is lost, and the timer that
+//! triggers the retry.
 
 mod storage;
 
@@ -18,7 +19,7 @@ use storage::Storage;
 /// Up to this many clients have their timers and their losses spelt out.
 const DETAILED_CLIENTS: usize = 2;
 /// The share of a lost message's time on screen during which it is shown still travelling.
-const TRAVEL: f32 = 0.2;
+const TRAVEL_SHARE: f32 = 0.2;
 
 pub(super) fn cluster(run: &Scene<Rpc>) -> Topology {
     let node = |id: NodeId| match id {
@@ -91,10 +92,10 @@ struct Exchange {
 
 /// A client and its latest request.
 struct Caller {
-    /// E.g. "A1, attempt 2".
+    /// The status of its latest request, such as "A1, attempt 2".
     status: String,
     has_failed: bool,
-    /// E.g. "timeout in 0.6 s".
+    /// The time left on its timer, such as "timeout in 0.6 s".
     countdown: String,
     /// The outcome of its latest attempt; none while one of its messages is in flight.
     exchange: Option<Exchange>,
@@ -116,13 +117,13 @@ impl Caller {
             .iter()
             .rev()
             .map(|(_, record)| record);
-        let is_own = |record: &&SentMessage| record.request.client == client;
-        let is_in_flight = system.in_flight.iter().any(|record| is_own(&record));
-        let record = past.find(is_own).filter(|_| !is_in_flight);
+        let is_for_client = |record: &&SentMessage| record.request.client == client;
+        let is_in_flight = system.in_flight.iter().any(|record| is_for_client(&record));
+        let record = past.find(is_for_client).filter(|_| !is_in_flight);
         let loss = record.filter(|record| record.is_lost && outcome.answered.is_none());
         let loss = loss.map(|record| {
-            let known = run.losses().find(|loss| loss.id == record.id);
-            (record.is_reply, known.map_or(0.5, |loss| loss.way))
+            let network_loss = run.losses().find(|loss| loss.id == record.id);
+            (record.is_reply, network_loss.map_or(0.5, |loss| loss.way))
         });
         let is_cached = run.log().rev().find_map(|(.., line)| match line {
             Line::Executed(receipt, _) => (receipt.request == request).then_some(false),
@@ -164,17 +165,17 @@ impl Caller {
                 Some(true) => "Cached reply",
                 _ => "Reply",
             }),
-            lost_at: loss.map(|(_, way)| way),
+            lost_at: loss.map(|(_, progress)| progress),
         });
         let timer = run.pending_timers().find(|timer| timer.node == client);
         let countdown = timer.and_then(|timer| {
-            let what = match timer.timer {
+            let timer_name = match timer.timer {
                 Timer::Next => return None,
                 Timer::Timeout => "timeout",
                 Timer::Again => "retry",
             };
             Some(format!(
-                "{what} in {:.1} s",
+                "{timer_name} in {:.1} s",
                 timer.due.since(run.now()).as_secs_f64()
             ))
         });
@@ -206,7 +207,7 @@ impl RpcDiagram {
             .sentence
     }
 
-    fn network(&self, cluster: &Topology, area: Rect, pen: &mut Pen) -> Point {
+    fn paint_network(&self, cluster: &Topology, area: Rect, pen: &mut Pen) -> Point {
         let unit = pen.unit;
         let count = self.callers.len();
         let is_detailed = count <= DETAILED_CLIENTS;
@@ -224,13 +225,13 @@ impl RpcDiagram {
             Point::new(area.x + margin, middle + down * pitch)
         };
         let places: Vec<Point> = [server].into_iter().chain((0..count).map(client)).collect();
-        let mut drawn = cluster.clone();
-        let mut layout = ClusterLayout::at(&drawn, pen, area, &places, ring * 0.62);
+        let mut topology = cluster.clone();
+        let mut layout = ClusterLayout::at(&topology, pen, area, &places, ring * 0.62);
         layout.radius = unit;
         layout.spots[0].half = (2.0 * unit, 2.0 * unit);
-        drawn.nodes[0].label = "Server".into();
+        topology.nodes[0].label = "Server".into();
         for (index, caller) in (1..).zip(&self.callers) {
-            let node = &mut drawn.nodes[index];
+            let node = &mut topology.nodes[index];
             let at = places[index];
             let name = std::mem::take(&mut node.label);
             let timer = node.timer.take_if(|_| is_detailed || !pen.shows("timer"));
@@ -268,13 +269,13 @@ impl RpcDiagram {
         }
         if is_detailed {
             // A loss stays on the link until the next attempt, instead of fading.
-            drawn.losses.retain(|loss| {
+            topology.losses.retain(|loss| {
                 let caller = &self.callers[loss.from.max(loss.to) as usize - 1];
-                let is_kept = caller
+                let stays_on_link = caller
                     .exchange
                     .as_ref()
                     .is_some_and(|exchange| exchange.lost_at.is_some());
-                !is_kept || loss.at_send && loss.age < TRAVEL
+                !stays_on_link || loss.at_send && loss.age < TRAVEL_SHARE
             });
         }
         for (client, caller) in (1..).zip(&self.callers).filter(|_| is_detailed) {
@@ -282,7 +283,7 @@ impl RpcDiagram {
                 continue;
             };
             let start = start.along(start.direction_to(end), ring * 0.45);
-            let is_travelling = drawn
+            let is_travelling = topology
                 .losses
                 .iter()
                 .any(|loss| loss.from.max(loss.to) == client);
@@ -293,47 +294,45 @@ impl RpcDiagram {
                 None => pen.line(start, end, Stroke::new(Tone::Muted, 0.09 * unit).faded(0.3)),
             }
             // The link ends at the timer's ring, so the cluster draws it only where it is cut.
-            drawn.links.retain(|link| link.cut || link.b != client);
+            topology.links.retain(|link| link.cut || link.b != client);
         }
-        layout.paint(&drawn, pen);
+        layout.paint(&topology, pen);
         server
     }
 }
 
 impl Exchange {
     /// Draws the request's path above the reply's. A lost message ends in a cross.
-    fn paint(&self, link: (Point, Point), tone: Tone, is_alone: bool, pen: &mut Pen) {
+    fn paint(&self, link: (Point, Point), tone: Tone, is_only_client: bool, pen: &mut Pen) {
         let unit = pen.unit;
         let stroke = Stroke::new(tone, 0.12 * pen.unit);
         let across = link.0.direction_to(link.1).perpendicular();
-        let reach = if is_alone { 0.75 } else { 0.35 } * unit;
-        let lane = |side: f32| [link.0, link.1].map(|end| end.along(across, side * reach));
+        let offset = if is_only_client { 0.75 } else { 0.35 } * unit;
+        let lane = |side: f32| [link.0, link.1].map(|end| end.along(across, side * offset));
         let [client, server] = lane(1.0);
         let request = (lane(-1.0), &*self.request, Side::Above);
-        let reply = self
-            .reply
-            .map(|words| ([server, client], words, Side::Below));
-        for ([from, to], words, side) in [request].into_iter().chain(reply) {
+        let reply = self.reply.map(|text| ([server, client], text, Side::Below));
+        for ([from, to], text, side) in [request].into_iter().chain(reply) {
             let is_last = side == Side::Below || reply.is_none();
             let label = match self.lost_at.filter(|_| is_last) {
-                Some(way) => {
-                    let cross = from.toward(to, way.clamp(0.15, 0.92));
+                Some(progress) => {
+                    let cross = from.toward(to, progress.clamp(0.15, 0.92));
                     pen.line(from, cross, stroke);
                     pen.badge(cross, 0.65 * unit, Badge::Cross, Tone::Bad);
                     let around = Rect::around(cross, 0.65 * unit, 0.65 * unit);
                     pen.reserve(around);
-                    let words = if reply.is_some() {
+                    let text = if reply.is_some() {
                         "Reply lost"
                     } else {
                         "Request lost"
                     };
-                    Callout::new(around, side).line(words, pen.body(Tone::Bad).bold())
+                    Callout::new(around, side).line(text, pen.body(Tone::Bad).bold())
                 }
                 None => {
                     pen.arrow(&[from, to], stroke);
                     let around = Rect::around(from.toward(to, 0.5), 0.1 * unit, 0.1 * unit);
-                    let words = if is_alone { words } else { "" };
-                    Callout::new(around, side).line(words, pen.small(tone).bold())
+                    let text = if is_only_client { text } else { "" };
+                    Callout::new(around, side).line(text, pen.small(tone).bold())
                 }
             };
             pen.callout(label);
@@ -344,8 +343,8 @@ impl Exchange {
 impl Diagram for RpcDiagram {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         // There are few things to draw, so they grow to fill a large canvas.
-        let fitting = (pen.area.width / 42.0).min(pen.area.height / 22.5);
-        pen.unit = pen.unit.max(fitting.min(24.0));
+        let fitted_unit = (pen.area.width / 42.0).min(pen.area.height / 22.5);
+        pen.unit = pen.unit.max(fitted_unit.min(24.0));
         let unit = pen.unit;
         let is_narrow = pen.is_narrow();
         let area = pen
@@ -361,7 +360,7 @@ impl Diagram for RpcDiagram {
         );
         let is_stacked = body.height > 19.0 * unit && body.width < 56.0 * unit;
         if !pen.shows("executions") {
-            self.network(cluster, body, pen);
+            self.paint_network(cluster, body, pen);
             return;
         }
         let (network, panel) = if !is_stacked {
@@ -371,7 +370,7 @@ impl Diagram for RpcDiagram {
         } else {
             body.split_bottom(6.4 * unit)
         };
-        let server = self.network(cluster, network.inset(0.0, 0.2 * unit), pen);
+        let server = self.paint_network(cluster, network.inset(0.0, 0.2 * unit), pen);
         let (root, across, foot) = if is_stacked {
             (
                 server.moved(0.0, 2.1 * unit),
@@ -386,7 +385,7 @@ impl Diagram for RpcDiagram {
             )
         };
         let beam = [(root, -0.5), (root, 0.5), (foot, 1.6), (foot, -1.6)];
-        let beam = beam.map(|(point, reach)| point.along(across, reach * unit));
+        let beam = beam.map(|(point, offset)| point.along(across, offset * unit));
         pen.list
             .polyline(beam, true, Some(Paint::new(Tone::Muted, 0.07)), None);
         self.storage.paint(panel, pen);

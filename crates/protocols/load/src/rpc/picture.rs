@@ -16,8 +16,9 @@ use super::{Rpc, mechanism, timeline};
 use crate::charts::{failure_tone, heaps, if_tall, over_long_time, stacked};
 use crate::recorders::Count;
 
-/// A lone client's requests are followed one by one if they are at least this far apart.
-const RARE: Span = Span::from_secs(10);
+/// A single client's requests are drawn individually on a timeline if they are at least this far
+/// apart.
+const TIMELINE_INTERVAL_MIN: Span = Span::from_secs(10);
 /// The table shows this many of the latest log lines.
 const LOG_ROWS: usize = 8;
 
@@ -28,15 +29,16 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
     };
     let columns = [("time (s)", true), ("node", false), ("event", false)];
     let earlier = run.log().len().saturating_sub(LOG_ROWS);
-    let is_followed = run.config().clients == 1 && (RARE..NEVER).contains(&run.config().every);
+    let shows_timeline =
+        run.config().clients == 1 && (TIMELINE_INTERVAL_MIN..NEVER).contains(&run.config().every);
     View {
         headline: headline(run),
-        legend: if is_followed {
+        legend: if shows_timeline {
             text("Time runs from left to right.")
         } else {
             text("A request that runs again moves from “Ran once” to “Duplicated”.")
         },
-        stage: if is_followed {
+        stage: if shows_timeline {
             timeline::picture(run)
         } else {
             totals(run)
@@ -67,14 +69,14 @@ fn headline(run: &Scene<Rpc>) -> Block {
             ));
     }
     let [once, twice, never] = system.outcomes.each_ref().map(Count::value);
-    let all = u64::from(once + twice + never);
+    let total = u64::from(once + twice + never);
     let others = match (twice, never) {
         (0, 0) => "no duplicates".to_owned(),
         (twice, 0) => format!("{twice} duplicated"),
         (0, never) => format!("{never} never ran"),
         (twice, never) => format!("{twice} duplicated, {never} never ran"),
     };
-    let share = format!("{once} of {}", grouped(all));
+    let share = format!("{once} of {}", grouped(total));
     let brief = text(share.clone()).strong().and(" ran once");
     let longer = brief.clone().and(format!(",\n{others}"));
     let full = figure(share)
@@ -147,6 +149,6 @@ fn totals(run: &Scene<Rpc>) -> Picture {
     // Acknowledgements keep the table at one reply for each client, which is not worth a chart.
     let table = table.filter(|_| run.config().keep != Keep::UntilSeen);
     let full = column([if_tall(stacked(outcomes, table)), brief.clone()]).gap(0.2);
-    let low = (!counts.is_empty()).then(|| heaps(&counts));
-    Picture::new(either([full].into_iter().chain(low).chain([brief])))
+    let compact = (!counts.is_empty()).then(|| heaps(&counts));
+    Picture::new(either([full].into_iter().chain(compact).chain([brief])))
 }

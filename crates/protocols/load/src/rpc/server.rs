@@ -23,27 +23,27 @@ pub struct Store {
 impl Store {
     /// Executes a request unless it is a duplicate, and returns the reply.
     fn append(&mut self, request: RequestId, seen: u32, now: Time, settings: &Settings) -> Receipt {
-        let remembers = settings.semantics != Semantics::AtLeastOnce;
+        let caches_replies = settings.semantics != Semantics::AtLeastOnce;
         let key = match settings.dedup {
             Dedup::ClientAndSequence => request.client,
             Dedup::SequenceOnly => SERVER,
         };
-        let kept = self.kept.entry(key).or_default();
+        let replies = self.kept.entry(key).or_default();
         if settings.keep == Keep::ForATime {
-            kept.retain(|cached| now.since(cached.at) < settings.keep_for);
+            replies.retain(|cached| now.since(cached.at) < settings.keep_for);
         }
         // If a later request's reply is cached, this is a delayed duplicate, and its client no
         // longer waits for a reply.
-        if let Some(known) = kept
+        if let Some(cached_reply) = replies
             .iter()
             .rev()
             .take_while(|cached| cached.request.number >= request.number)
             .last()
         {
-            return *known;
+            return *cached_reply;
         }
         if settings.keep == Keep::UntilSeen {
-            kept.retain(|cached| cached.request.number > seen);
+            replies.retain(|cached| cached.request.number > seen);
         }
         self.list.push(request);
         let position = self.list.len() as u32;
@@ -52,7 +52,7 @@ impl Store {
             position,
             at: now,
         };
-        kept.extend(remembers.then_some(receipt));
+        replies.extend(caches_replies.then_some(receipt));
         receipt
     }
 

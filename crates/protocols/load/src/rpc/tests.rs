@@ -65,20 +65,20 @@ fn each_weaker_configuration_has_its_own_anomalies() {
 /// The client sees the same silence in both cases, but only one of the requests was executed.
 #[test]
 fn a_lost_request_and_a_lost_reply_have_different_outcomes() {
-    let alone = "clients=1 loss_percent=0 every=60s";
-    for (lost, counts, words) in [
+    let single_client = "clients=1 loss_percent=0 every=60s";
+    for (lost, counts, phrase) in [
         ("0s drop Ann.1", [1.0, 0.0, 0.0], "0 executions of A1"),
         ("70ms drop server.1", [0.0, 1.0, 1.0], "1 execution of A1"),
     ] {
         // A message takes 25 to 75 ms. Finds a seed where the reply is in flight at 70 ms.
         let seed = (1..100).find(|seed| {
-            let lab = play::<Rpc>(alone, "", "70ms", *seed);
+            let lab = play::<Rpc>(single_client, "", "70ms", *seed);
             number(&lab, "messages_sent") == 2.0 && number(&lab, "answered") == 0.0
         });
-        let lab = play::<Rpc>(alone, lost, "4s", seed.unwrap());
+        let lab = play::<Rpc>(single_client, lost, "4s", seed.unwrap());
         let found = numbers(&lab, ["questions_lost", "answers_lost", "cache_size"]);
         assert_eq!(found, counts, "{}", replay(&lab));
-        expect_said(&lab, &[words]);
+        expect_said(&lab, &[phrase]);
     }
 }
 
@@ -124,7 +124,7 @@ fn the_mechanism_shows_whether_a_retry_is_executed_or_deduplicated() {
     ] {
         let described = described(semantics, "300ms drop server.1", "2s");
         assert!(
-            expected.iter().all(|words| described.contains(words)),
+            expected.iter().all(|phrase| described.contains(phrase)),
             "{described}"
         );
     }

@@ -12,10 +12,11 @@ use super::{Rpc, SentMessage};
 use crate::charts::if_tall;
 
 const CLIENT: NodeId = NodeId(1);
-/// How many timeouts of the past are shown.
-const SHOWN_TIMEOUTS: f64 = 3.0;
-/// How many of the latest executions are shown, depending on the room.
-const LIST_SHOWN: [usize; 7] = [16, 10, 7, 4, 3, 2, 1];
+/// The length of the time axis, as a multiple of the timeout.
+const AXIS_TIMEOUTS: f64 = 3.0;
+/// The lengths to try for a list of the latest executions or cached replies, longest first. The
+/// first that fits is shown.
+const LIST_LENGTHS: [usize; 7] = [16, 10, 7, 4, 3, 2, 1];
 /// The lanes, from top to bottom.
 const LANES: [NodeId; 2] = [CLIENT, SERVER];
 
@@ -23,7 +24,8 @@ fn lane(node: NodeId) -> usize {
     usize::from(node == SERVER)
 }
 
-/// The client's lane above the server's, with the messages between them; beneath, the list.
+/// Draws the client's lane above the server's, with the messages between them and the list of
+/// executions beneath.
 pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
     let settings = run.config();
     // Between requests the timeline stands still, so that the last exchange stays in sight.
@@ -32,9 +34,9 @@ pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
         Some((at, ..)) if is_idle => run.now().min(*at + settings.timeout),
         _ => run.now(),
     };
-    let least = (settings.timeout + settings.latency.scaled(2.0)).as_secs_f64();
-    let to = (now.as_secs_f64() + settings.latency.as_secs_f64()).max(least);
-    let from = (to - settings.timeout.scaled(SHOWN_TIMEOUTS).as_secs_f64()).max(0.0);
+    let min_end = (settings.timeout + settings.latency.scaled(2.0)).as_secs_f64();
+    let to = (now.as_secs_f64() + settings.latency.as_secs_f64()).max(min_end);
+    let from = (to - settings.timeout.scaled(AXIS_TIMEOUTS).as_secs_f64()).max(0.0);
     let finished_messages = run.system.finished_messages.iter();
     let ended = finished_messages.map(|(end, record)| arrow(run, record, Some(*end)));
     let in_flight = run
@@ -48,17 +50,17 @@ pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
         arrows: ended.chain(in_flight).collect(),
     };
     let (lanes, links) = diagram.blocks((from, to), run.now().as_secs_f64());
-    let [list, kept, count] = lists(run);
+    let [list, cached, count] = lists(run);
     // Only a server that answers retries from its cache has a use for these rows.
     let caches = settings.semantics == Semantics::ExactlyOnce;
-    let both = grid([list].into_iter().chain(caches.then_some(kept))).gap(0.4);
+    let both = grid([list].into_iter().chain(caches.then_some(cached))).gap(0.4);
     let count = caches.then(|| row(count).gap(0.4));
     let full = if_tall(column([lanes.clone(), both.clone()]).gap(0.8));
     // A short pane has room for only one of the two: the lanes for a single request, or the lists
     // for many.
-    let low = (run.system.requests.totals.requests <= 1)
+    let compact = (run.system.requests.totals.requests <= 1)
         .then(|| column([lanes].into_iter().chain(count)).gap(0.1));
-    let picture = Picture::new(either([full].into_iter().chain(low).chain([both])));
+    let picture = Picture::new(either([full].into_iter().chain(compact).chain([both])));
     links.into_iter().fold(picture, Picture::link)
 }
 
@@ -85,14 +87,14 @@ fn arrow(run: &Scene<Rpc>, record: &SentMessage, end: Option<Time>) -> Arrow {
 
 /// A bar for each of a client's waits, ending in a sign of whether it got the right reply.
 fn waits(run: &Scene<Rpc>, client: NodeId, from: f64) -> Vec<Event<Block>> {
-    let mut shown = Vec::new();
+    let mut events = Vec::new();
     let mut wait = |since: Time, until: Time, request: RequestId, end: Option<Block>| {
         let (since, until) = (since.as_secs_f64(), until.as_secs_f64());
         if until > from {
-            let words = text(request.to_string()).strong().tone(colour(client));
-            let bar = either([words, text("")]).underlined(colour(client), Line::Thick);
-            shown.push(Event::span((lane(client), since.max(from)), until, bar));
-            shown.extend(end.map(|end| Event::instant((lane(client), until), end)));
+            let label = text(request.to_string()).strong().tone(colour(client));
+            let bar = either([label, text("")]).underlined(colour(client), Line::Thick);
+            events.push(Event::span((lane(client), since.max(from)), until, bar));
+            events.extend(end.map(|end| Event::instant((lane(client), until), end)));
         }
     };
     let mut pending = None;
@@ -116,13 +118,13 @@ fn waits(run: &Scene<Rpc>, client: NodeId, from: f64) -> Vec<Event<Block>> {
     if let Some((since, request)) = pending {
         wait(since, run.now(), request, None);
     }
-    shown
+    events
 }
 
 /// The server's executions and cached replies on the timeline.
 fn server_events(run: &Scene<Rpc>, from: f64) -> Vec<Event<Block>> {
     let lines = run.log().filter(|(at, ..)| at.as_secs_f64() >= from);
-    let shown = lines.filter_map(|(at, _, line)| {
+    let events = lines.filter_map(|(at, _, line)| {
         let block = match line {
             LogLine::Executed(receipt, _) => entry(run, receipt.request, receipt.position),
             LogLine::Deduplicated(request, ..) => text(request.to_string())
@@ -132,47 +134,49 @@ fn server_events(run: &Scene<Rpc>, from: f64) -> Vec<Event<Block>> {
         };
         Some(Event::instant((lane(SERVER), at.as_secs_f64()), block))
     });
-    let shown: Vec<_> = shown.collect();
+    let events: Vec<_> = events.collect();
     // A name that would overlap its neighbour is left out, and the dot beneath it remains.
-    let dots = shown
+    let dots = events
         .iter()
         .map(|event| Event::instant((event.lane, event.at), sign(Sign::Dot, Tone::Muted)));
-    dots.chain(shown.iter().cloned()).collect()
+    dots.chain(events.iter().cloned()).collect()
 }
 
 /// An execution at a position of the list, marked as an error if it is a duplicate.
 fn entry(run: &Scene<Rpc>, request: RequestId, position: u32) -> Block {
-    let words = text(request.to_string()).strong();
+    let label = text(request.to_string()).strong();
     if is_duplicate(run, position as usize - 1) {
-        words.filled(Tone::Bad)
+        label.filled(Tone::Bad)
     } else {
-        words.filled(colour(request.client))
+        label.filled(colour(request.client))
     }
 }
 
 /// Rows for the latest executions, for the latest cached replies, and for their count alone.
 fn lists(run: &Scene<Rpc>) -> [[Block; 2]; 3] {
     let store = &run.disk(SERVER).store;
-    let first = store.list.len().saturating_sub(LIST_SHOWN[0]);
+    let first = store.list.len().saturating_sub(LIST_LENGTHS[0]);
     let list = store.list.iter_from(first).zip(first as u32 + 1..);
     let list = list.map(|(request, position)| entry(run, *request, position));
-    let kept = store.kept.values();
-    let kept = kept.flat_map(|own| own.iter().rev().take(LIST_SHOWN[0]));
-    let mut kept: Vec<_> = kept.collect();
-    kept.sort_by_key(|receipt| receipt.position);
+    let cached = store.kept.values();
+    let cached = cached.flat_map(|receipts| receipts.iter().rev().take(LIST_LENGTHS[0]));
+    let mut cached: Vec<_> = cached.collect();
+    cached.sort_by_key(|receipt| receipt.position);
     let count = match store.kept() {
         1 => "1 reply".to_owned(),
         count => format!("{count}\u{a0}replies"),
     };
-    let kept = kept.iter().skip(kept.len().saturating_sub(LIST_SHOWN[0]));
-    let kept = kept.map(|receipt| text(receipt.request.to_string()).line(Line::Dashed));
+    let cached = cached
+        .iter()
+        .skip(cached.len().saturating_sub(LIST_LENGTHS[0]));
+    let cached = cached.map(|receipt| text(receipt.request.to_string()).line(Line::Dashed));
     let heading = text("cached").quiet();
     let count = text(count).strong();
     [
         [text("executed").quiet(), latest(list.collect())],
         [
             heading.clone(),
-            row([count.clone(), latest(kept.collect())]),
+            row([count.clone(), latest(cached.collect())]),
         ],
         [heading, count],
     ]
@@ -181,5 +185,5 @@ fn lists(run: &Scene<Rpc>) -> [[Block; 2]; 3] {
 /// As many of the latest blocks as there is room for.
 fn latest(all: Vec<Block>) -> Block {
     let last = |count: usize| row(all[all.len().saturating_sub(count)..].iter().cloned()).gap(0.3);
-    either(LIST_SHOWN.map(last)).wide(1.0)
+    either(LIST_LENGTHS.map(last)).wide(1.0)
 }

@@ -11,9 +11,9 @@ use super::program;
 use super::settings::Settings;
 
 /// The node id of the first server in a run with a balancer.
-const FIRST: u32 = BALANCER.0 + 1;
+const FIRST_SERVER: u32 = BALANCER.0 + 1;
 /// A server is taken out of service after missing this many health checks in a row.
-const MISSED_MAX: u32 = 2;
+const MISSED_CHECKS_MAX: u32 = 2;
 
 /// A request that was forwarded to a server.
 #[derive(Clone, Copy, Debug)]
@@ -71,7 +71,7 @@ impl Balancer {
 
     /// Registers every new server up to and including `node`.
     pub fn join(&mut self, node: NodeId, settings: &Settings) {
-        for node in (FIRST + self.missed.len() as u32..=node.0).map(NodeId) {
+        for node in (FIRST_SERVER + self.missed.len() as u32..=node.0).map(NodeId) {
             self.missed.push(0);
             self.put_in_service(node, settings);
         }
@@ -89,7 +89,7 @@ impl Balancer {
 
     /// How many health checks in a row a node has left unanswered.
     pub fn missed(&self, node: NodeId) -> u32 {
-        let missed = self.missed.get((node.0 - FIRST) as usize);
+        let missed = self.missed.get((node.0 - FIRST_SERVER) as usize);
         missed.copied().unwrap_or(0)
     }
 
@@ -193,7 +193,7 @@ impl Balancer {
         for check in self.checks.give_up(clock) {
             self.on_missed(check.about, out);
         }
-        for node in (FIRST..FIRST + self.missed.len() as u32).map(NodeId) {
+        for node in (FIRST_SERVER..FIRST_SERVER + self.missed.len() as u32).map(NodeId) {
             let number = self.checks.send(now, clock, node);
             out.send(node, Message::Check { number });
         }
@@ -202,13 +202,13 @@ impl Balancer {
     }
 
     fn on_missed(&mut self, node: NodeId, out: &mut Outbox<'_, Node>) {
-        let missed = &mut self.missed[(node.0 - FIRST) as usize];
+        let missed = &mut self.missed[(node.0 - FIRST_SERVER) as usize];
         *missed += 1;
-        if *missed >= MISSED_MAX && self.is_in_service(node) {
+        if *missed >= MISSED_CHECKS_MAX && self.is_in_service(node) {
             self.workers.retain(|worker| worker.node != node);
             let number = out.config().number(node);
             out.note(|| {
-                format!("Node {number} is out: {MISSED_MAX} health checks without an answer")
+                format!("Node {number} is out: {MISSED_CHECKS_MAX} health checks without an answer")
             });
         }
     }
@@ -217,7 +217,7 @@ impl Balancer {
     pub fn on_alive(&mut self, number: u32, out: &mut Outbox<'_, Node>) {
         if let Answer::InTime { call, .. } = self.checks.answer(out.now(), number) {
             let node = call.about;
-            self.missed[(node.0 - FIRST) as usize] = 0;
+            self.missed[(node.0 - FIRST_SERVER) as usize] = 0;
             if !self.is_in_service(node) {
                 self.put_in_service(node, out.config());
                 let number = out.config().number(node);

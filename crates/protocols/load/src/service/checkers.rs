@@ -84,12 +84,12 @@ fn none_rejected(lab: &Lab, _: f64) -> Result<(), Breach> {
     };
     let run = lab.scene::<Service>();
     let [rejected, sent] = ["refused", "requests_sent"].map(|name| grouped(run.counter(name)));
-    let found = format!(
+    let message = format!(
         "Your policy rejected {rejected} of {sent} requests, the first at {:.1} s. \
          A request is rejected when pick returns None.",
         first.at.as_secs_f64()
     );
-    Err(Breach::new(found).in_call(first))
+    Err(Breach::new(message).in_call(first))
 }
 
 fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Breach> {
@@ -102,10 +102,11 @@ fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Breach> {
         return Ok(());
     };
     let count = late.count() + 1;
-    let all = requests.len();
-    let choice = choice(lab, &requests, first);
-    let found = format!("{count} of {all} requests timed out. Your policy sent the first {choice}");
-    Err(Breach::new(found).in_call(Call::sending(first.id, first.sent)))
+    let total = requests.len();
+    let choice = describe_choice(lab, &requests, first);
+    let message =
+        format!("{count} of {total} requests timed out. Your policy sent the first {choice}");
+    Err(Breach::new(message).in_call(Call::sending(first.id, first.sent)))
 }
 
 fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Breach> {
@@ -116,16 +117,17 @@ fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Breach> {
     let Some(p95) = p95.filter(|forwarded| forwarded.latency().as_millis_f64() >= limit_ms) else {
         return Ok(());
     };
-    let found = format!(
+    let message = format!(
         "The p95 latency was {} ms. Your policy sent a request that took that long {}",
         grouped(p95.latency().as_millis_f64() as u64),
-        choice(lab, &requests, p95)
+        describe_choice(lab, &requests, p95)
     );
-    Err(Breach::new(found).in_call(Call::sending(p95.id, p95.sent)))
+    Err(Breach::new(message).in_call(Call::sending(p95.id, p95.sent)))
 }
 
-/// Where a request was sent, and the best alternative at that moment, as the end of a sentence.
-fn choice(lab: &Lab, requests: &[Forwarded], request: &Forwarded) -> String {
+/// Describes where a request was sent, and the best alternative at that moment. The text completes
+/// a sentence.
+fn describe_choice(lab: &Lab, requests: &[Forwarded], request: &Forwarded) -> String {
     let run = lab.scene::<Service>();
     let at = request.sent;
     let active = |server: NodeId| {
@@ -141,9 +143,10 @@ fn choice(lab: &Lab, requests: &[Forwarded], request: &Forwarded) -> String {
         "to server {server} at {:.1} s, when it had {requests}",
         at.as_secs_f64()
     );
-    let mut then = lab.clone();
-    then.seek(at, u64::MAX);
-    let in_service = super::balancer(then.scene::<Service>()).map(|balancer| &balancer.workers[..]);
+    let mut at_pick = lab.clone();
+    at_pick.seek(at, u64::MAX);
+    let in_service =
+        super::balancer(at_pick.scene::<Service>()).map(|balancer| &balancer.workers[..]);
     let servers = in_service
         .unwrap_or_default()
         .iter()

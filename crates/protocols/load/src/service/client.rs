@@ -8,7 +8,7 @@ use super::process::{BALANCER, Ended, Message, Node, Reply, Request, Rpc, Timer}
 use super::settings::{Requests, Settings};
 
 /// How many keys the client stores under.
-const KEYS: u32 = 10;
+const KEY_COUNT: u32 = 10;
 
 /// The client's record of a request that awaits a reply.
 #[derive(Clone, Debug)]
@@ -53,7 +53,7 @@ pub struct Client {
     /// Each server's latest reply that came after the timeout, with its arrival time and latency.
     pub late: Vec<(Time, Span, Reply)>,
     /// How many requests it has generated.
-    made: u32,
+    generated: u32,
     /// The value that it writes, and the keys that it cycles through.
     value: Label,
     keys: Vec<Label>,
@@ -62,7 +62,9 @@ pub struct Client {
 impl Client {
     pub fn new(settings: &Settings) -> Self {
         let keys = match settings.requests {
-            Requests::Puts => (1..=KEYS).map(|key| format!("user_{key}").into()).collect(),
+            Requests::Puts => (1..=KEY_COUNT)
+                .map(|key| format!("user_{key}").into())
+                .collect(),
             Requests::Gets => vec!["user_123".into()],
         };
         Self {
@@ -73,7 +75,7 @@ impl Client {
             is_polling: false,
             calls: Calls::new(settings.timeout),
             late: Vec::new(),
-            made: 0,
+            generated: 0,
             value: "Alice".into(),
             keys,
         }
@@ -151,11 +153,11 @@ impl Client {
         let due = self.source.due(out.random());
         let demand = out.config().demand();
         for _ in 0..due.requests {
-            self.made += 1;
-            let key = self.keys[self.made as usize % self.keys.len()].clone();
+            self.generated += 1;
+            let key = self.keys[self.generated as usize % self.keys.len()].clone();
             let rpc = match out.config().requests {
                 _ if self.is_polling => Rpc::Health,
-                Requests::Gets if self.made > 1 => Rpc::Get { key },
+                Requests::Gets if self.generated > 1 => Rpc::Get { key },
                 _ => Rpc::Put {
                     key,
                     value: self.value.clone(),
@@ -168,7 +170,7 @@ impl Client {
                 To::Each => {
                     let first = out.config().first_server().0;
                     let servers = out.node_count() - first;
-                    Some(NodeId(first + self.made % servers))
+                    Some(NodeId(first + self.generated % servers))
                 }
             };
             self.call(rpc, work, to, Origin::Generated, out);

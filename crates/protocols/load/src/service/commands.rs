@@ -122,20 +122,24 @@ pub fn read(
         }
         _ => return Ok(None),
     };
-    let text = text(settings, to, &rpc);
+    let text = normal_form(settings, to, &rpc);
     // Check that the normal form can be parsed again, since escaping can make it too long.
     Words::new(&text)?;
     Ok(Some(OwnCommand::new(text, move |run| {
         if let Some(node) = to {
-            expect_added(run, node)?;
+            require_added(run, node)?;
         }
         let rpc = rpc.clone();
-        ask(run, CLIENT, Command::Call { to, rpc })
+        send_command(run, CLIENT, Command::Call { to, rpc })
     })))
 }
 
-/// Hands a node a command, and adds it to the latest events.
-fn ask(run: &mut Scene<Service>, node: NodeId, command: Command) -> Result<(), CommandError> {
+/// Sends a node a command, and adds it to the latest events.
+fn send_command(
+    run: &mut Scene<Service>,
+    node: NodeId,
+    command: Command,
+) -> Result<(), CommandError> {
     let sentence = events::command(run.config(), node, &command);
     run.ask(node, command)?;
     run.system.journal.tell(run.world.now(), sentence);
@@ -143,7 +147,7 @@ fn ask(run: &mut Scene<Service>, node: NodeId, command: Command) -> Result<(), C
     Ok(())
 }
 
-/// Like [`ask`], for a change of settings. It cannot fail, because a node that is down reads the
+/// Like [`send_command`], for a change of settings. It cannot fail, because a node that is down reads the
 /// settings when it restarts.
 fn notify(run: &mut Scene<Service>, node: NodeId, command: Command) {
     let sentence = events::command(run.config(), node, &command);
@@ -163,7 +167,7 @@ fn server(settings: &Settings, names: Names, name: &str) -> Result<NodeId, Comma
 
 /// Fails if the server does not exist yet. A command can name a server that is only added later on
 /// the timeline.
-fn expect_added(run: &Scene<Service>, node: NodeId) -> Result<(), CommandError> {
+fn require_added(run: &Scene<Service>, node: NodeId) -> Result<(), CommandError> {
     if node.0 >= run.node_count() {
         let name = run.name(node);
         return Err(CommandError(format!("there is no node {name} yet")));
@@ -175,10 +179,10 @@ fn number(text: &str, range: RangeInclusive<u32>) -> Result<u32, CommandError> {
     let number = text.parse().ok().filter(|number| range.contains(number));
     number.ok_or_else(|| {
         let text = excerpt(text);
-        let least = range.start();
-        let most = range.end();
+        let min = range.start();
+        let max = range.end();
         CommandError(format!(
-            "'{text}' is not allowed; use a whole number from {least} to {most}"
+            "'{text}' is not allowed; use a whole number from {min} to {max}"
         ))
     })
 }
@@ -200,7 +204,7 @@ fn repeat(
     let target = to.map_or_else(String::new, |node| format!(" {}", names.of(node)));
     let text = format!("requests {at_once}{target}");
     Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
-        ask(run, CLIENT, Command::Repeat { at_once, to })
+        send_command(run, CLIENT, Command::Repeat { at_once, to })
     }))
 }
 
@@ -215,8 +219,8 @@ fn poll(
     let node = server(settings, names, name)?;
     let text = format!("poll {}", names.of(node));
     Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
-        expect_added(run, node)?;
-        ask(run, CLIENT, Command::Poll { node })
+        require_added(run, node)?;
+        send_command(run, CLIENT, Command::Poll { node })
     }))
 }
 
@@ -232,13 +236,13 @@ fn launch(
     let workers = number(workers, 1..=64)?;
     let text = format!("launch {} {load_factor} {workers}", names.of(node));
     Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
-        expect_added(run, node)?;
+        require_added(run, node)?;
         // The crash fails harmlessly if the server is already down.
         let _ = run.world.apply(&Fault::Crash { node });
         let empty_disk = false;
         let started = run.world.apply(&Fault::Restart { node, empty_disk });
         started.map_err(|error| CommandError(error.to_string()))?;
-        ask(
+        send_command(
             run,
             node,
             Command::Launch {
@@ -260,11 +264,11 @@ fn route(
     let text = format!("route {}", names.of(node));
     Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
         if !run.config().is_balanced() {
-            let why = "there is no load balancer; choose a policy first";
-            return Err(CommandError(why.into()));
+            let reason = "there is no load balancer; choose a policy first";
+            return Err(CommandError(reason.into()));
         }
-        expect_added(run, node)?;
-        ask(run, BALANCER, Command::Route { node })
+        require_added(run, node)?;
+        send_command(run, BALANCER, Command::Route { node })
     }))
 }
 
@@ -278,8 +282,8 @@ fn reject(
     let node = server(settings, names, name)?;
     let text = format!("reject {}", names.of(node));
     Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
-        expect_added(run, node)?;
-        ask(run, node, Command::Reject)
+        require_added(run, node)?;
+        send_command(run, node, Command::Reject)
     }))
 }
 
@@ -293,7 +297,7 @@ fn resize(
     let size = commands::number(size, "size", SIZES.into_inner(), "")?;
     let text = format!("size {} {size}", names.of(node));
     Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
-        expect_added(run, node)?;
+        require_added(run, node)?;
         let mark = format!("{} resized", run.title(node));
         let sizes = &mut Rc::make_mut(run.reconfigure(&mark)).sizes;
         if size == 1.0 {
@@ -314,9 +318,9 @@ fn rate(words: &Words) -> Result<OwnCommand<Service>, CommandError> {
     let text = format!("rate {per_second}");
     Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
         if matches!(run.config().arrivals, Pace::Closed | Pace::None) {
-            let why =
+            let reason =
                 "this client does not send at a fixed rate; choose random or even arrivals first";
-            return Err(CommandError(why.into()));
+            return Err(CommandError(reason.into()));
         }
         Rc::make_mut(run.reconfigure(live::RATE_MARK)).rate = per_second;
         notify(run, CLIENT, Command::Rate { per_second });
@@ -325,7 +329,7 @@ fn rate(words: &Words) -> Result<OwnCommand<Service>, CommandError> {
 }
 
 /// The normal form of a manual request.
-fn text(settings: &Settings, to: Option<NodeId>, rpc: &Rpc) -> String {
+fn normal_form(settings: &Settings, to: Option<NodeId>, rpc: &Rpc) -> String {
     let number = settings.number(to.unwrap_or(BALANCER));
     match rpc {
         Rpc::Health => format!("health {number}"),
@@ -362,7 +366,7 @@ fn add(run: &mut Scene<Service>) -> Result<(), CommandError> {
     let sentence = format!("{} starts.", run.title(node));
     run.system.journal.tell(run.world.now(), sentence);
     if run.config().is_balanced() && run.status(BALANCER) != Some(Status::Down) {
-        ask(run, BALANCER, Command::Join { node })?;
+        send_command(run, BALANCER, Command::Join { node })?;
     }
     Ok(())
 }

@@ -1,4 +1,5 @@
-//! The workshop's programs: a node with its options, a client, and the bars of the load balancing view.
+//! The terminal's versions of the workshop guide's scripts: a node with its options, a client, and
+//! the load balancing visualiser.
 
 mod http;
 
@@ -43,9 +44,9 @@ const SCRIPTS: &[Script] = &[
 ];
 
 /// The client's screen shows at most this many responses.
-const ANSWERS_MAX: usize = 16;
+const RESPONSES_MAX: usize = 16;
 /// The batch size that the load balancing view starts if there is no other traffic to show.
-const VIEWERS: u32 = 5;
+const VIEW_BATCH_SIZE: u32 = 5;
 
 fn endpoints(lab: &Lab) -> Vec<Endpoint> {
     let run = lab.scene::<Service>();
@@ -72,11 +73,12 @@ fn load_balance(lab: &Lab, _: &CommandLine) -> Result<Typed, CommandError> {
     });
     typed
         .commands
-        .extend(is_quiet.then(|| format!("requests {VIEWERS}")));
+        .extend(is_quiet.then(|| format!("requests {VIEW_BATCH_SIZE}")));
     Ok(typed)
 }
 
-/// One request, which the run's client sends over the simulated network.
+/// Runs a script that makes one request, such as `curl`. The run's client sends the request over
+/// the simulated network.
 fn call(_: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     Ok(Typed::answer([line.text.clone()], |lab| {
         let run = lab.scene::<Service>();
@@ -93,7 +95,7 @@ fn call(_: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     }))
 }
 
-/// `node.py --port 5001 --id 1 --load-factor 35 --workers 10`
+/// Runs the node script, as in `node.py --port 5001 --id 1 --load-factor 35 --workers 10`.
 fn node(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     let run = lab.scene::<Service>();
     let settings = run.config();
@@ -147,7 +149,7 @@ fn node(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     })
 }
 
-/// `client.py --concurrent 5 --target http://localhost:5002`
+/// Runs the client script, as in `client.py --concurrent 5 --target http://localhost:5002`.
 fn requests(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     let run = lab.scene::<Service>();
     let settings = run.config();
@@ -204,15 +206,16 @@ fn screen(lab: &Lab, since: Time) -> String {
         To::Each => writeln!(out, "🔄 Round-Robin across {servers} nodes."),
     };
     // Requests sent before `since` belong to an earlier script.
-    let is_own = |ended: &Ended, at: Time| !ended.by_hand && ended.latency <= at.since(since);
+    let is_from_this_script =
+        |ended: &Ended, at: Time| !ended.by_hand && ended.latency <= at.since(since);
     let answers = run
         .log()
-        .filter(|(at, _, ended)| *at >= since && is_own(ended, *at));
+        .filter(|(at, _, ended)| *at >= since && is_from_this_script(ended, *at));
     let answers: Vec<_> = answers.collect();
     if answers.is_empty() && threads > 0 {
         out += WAITING;
     }
-    for (.., ended) in &answers[answers.len().saturating_sub(ANSWERS_MAX)..] {
+    for (.., ended) in &answers[answers.len().saturating_sub(RESPONSES_MAX)..] {
         let _ = writeln!(out, "{}", ended.line());
     }
     out

@@ -12,7 +12,7 @@ use super::process::{BALANCER, Body, CLIENT, Command, Ended, Node, Reply, Rpc};
 use super::settings::Settings;
 
 /// A server has a backlog when it has this many more requests than workers.
-const BACKLOG: u32 = 4;
+const BACKLOG_MIN: u32 = 4;
 
 pub fn title(settings: &Settings, node: NodeId) -> String {
     match node {
@@ -24,7 +24,7 @@ pub fn title(settings: &Settings, node: NodeId) -> String {
 
 /// The event sentence for a user's command.
 pub fn command(settings: &Settings, node: NodeId, command: &Command) -> String {
-    let what = match command {
+    let predicate = match command {
         Command::Call { rpc, .. } => match rpc {
             Rpc::Health => "sends a health check".into(),
             Rpc::Stats => "asks for a server's statistics".into(),
@@ -55,7 +55,7 @@ pub fn command(settings: &Settings, node: NodeId, command: &Command) -> String {
         Command::Resize { size: 1.0 } => "is back to the standard size".into(),
         Command::Resize { size } => format!("is now {size} times the standard size"),
     };
-    format!("{} {what}.", title(settings, node))
+    format!("{} {predicate}.", title(settings, node))
 }
 
 /// Logs the outcome of every manual request, and of a sample of the others.
@@ -68,9 +68,10 @@ pub fn on_ended(journal: &mut Journal, world: &World<Node>, ended: &Ended) {
             now,
             format!("The request {} times out.", request(&ended.rpc)),
         ),
-        Some(reply) if ended.by_hand => {
-            journal.tell(now, format!("{} {}.", sender(reply), answer(&reply.body)))
-        }
+        Some(reply) if ended.by_hand => journal.tell(
+            now,
+            format!("{} {}.", sender(reply), describe_reply(&reply.body)),
+        ),
         None => journal.sometimes(now, "timeout", || {
             with_total("A request times out", world.counter("timeouts"))
         }),
@@ -79,7 +80,7 @@ pub fn on_ended(journal: &mut Journal, world: &World<Node>, ended: &Ended) {
                 format!("{} rejects a request.", sender(reply))
             })
         }
-        Some(reply) if reply.active >= settings.workers + BACKLOG => {
+        Some(reply) if reply.active >= settings.workers + BACKLOG_MIN => {
             journal.sometimes(now, "backlog", || {
                 format!(
                     "{} has a backlog of {} requests.",
@@ -98,7 +99,7 @@ pub fn on_ended(journal: &mut Journal, world: &World<Node>, ended: &Ended) {
     }
 }
 
-fn answer(body: &Body) -> String {
+fn describe_reply(body: &Body) -> String {
     match body {
         Body::Health => "reports that it is healthy".into(),
         Body::Stats { .. } => "reports its statistics".into(),
@@ -126,7 +127,7 @@ impl Roster {
         };
         self.in_service = balancer.workers.len();
         for node in world.ids().filter(|node| *node > BALANCER) {
-            let what = match self.removed.binary_search(&node) {
+            let predicate = match self.removed.binary_search(&node) {
                 Ok(index) if balancer.is_in_service(node) => {
                     self.removed.remove(index);
                     "is back in service"
@@ -139,7 +140,7 @@ impl Roster {
             };
             journal.tell(
                 world.now(),
-                format!("{} {what}.", title(world.config(), node)),
+                format!("{} {predicate}.", title(world.config(), node)),
             );
         }
     }

@@ -19,7 +19,7 @@ pub(super) fn percentiles(run: &Scene<Service>) -> Option<Percentiles> {
         .or_else(|| latencies.percentiles())
 }
 
-/// The median and the p95 latency, in words.
+/// Formats the median and the p95 latency.
 pub(super) fn latencies(run: &Scene<Service>) -> [String; 2] {
     match percentiles(run) {
         Some(all) => [all.p50, all.p95].map(seconds),
@@ -27,7 +27,7 @@ pub(super) fn latencies(run: &Scene<Service>) -> [String; 2] {
     }
 }
 
-/// The metric `throughput_per_s`, in words.
+/// Formats the metric `throughput_per_s`.
 pub(super) fn throughput(run: &Scene<Service>) -> String {
     grouped(libm::round(run.system.throughput(run.now())) as u64)
 }
@@ -46,10 +46,10 @@ pub(super) fn peak(run: &Scene<Service>, members: &[Member]) -> u32 {
 /// How long a request takes on a server that has nothing else to do.
 pub(super) fn work(run: &Scene<Service>, member: &Member) -> Span {
     let settings = run.config();
-    let own = settings.slowness(member.server.load_factor(member.id, settings));
-    settings
-        .work
-        .scaled(own * run.network().slowness(member.id) / settings.size_of(member.id))
+    let configured_slowdown = settings.slowness(member.server.load_factor(member.id, settings));
+    settings.work.scaled(
+        configured_slowdown * run.network().slowness(member.id) / settings.size_of(member.id),
+    )
 }
 
 /// Whether `slow` or `launch` has changed a server's capacity, which its weight does not reflect.
@@ -69,14 +69,14 @@ pub(super) fn whole_percents(counts: &[u32]) -> Vec<u64> {
         (scaled / total, scaled % total)
     };
     let parts: Vec<_> = counts.iter().map(split).collect();
-    let spare = 100 - parts.iter().map(|(whole, _)| whole).sum::<u64>();
+    let spare = 100 - parts.iter().map(|(floor, _)| floor).sum::<u64>();
     // The remainders of a half or more. There are at most 200, however many counts there are.
     let large: Vec<u64> = (parts.iter().map(|&(_, remainder)| remainder))
         .filter(|remainder| 2 * remainder >= total)
         .collect();
-    let rounded = |&(whole, remainder): &(u64, u64)| {
+    let rounded = |&(floor, remainder): &(u64, u64)| {
         let rank = || large.iter().filter(|&&other| other >= remainder).count() as u64;
-        whole + u64::from(2 * remainder >= total && rank() <= spare)
+        floor + u64::from(2 * remainder >= total && rank() <= spare)
     };
     parts.iter().map(rounded).collect()
 }

@@ -1,4 +1,4 @@
-//! How many requests were in progress at the servers, over time.
+//! Records how many requests were in progress at the servers, over time.
 
 use std::collections::VecDeque;
 
@@ -21,7 +21,7 @@ pub struct Load {
     /// The highest load that a response has reported since the last sample.
     peak: u32,
     /// The highest load that any server had had by the last sample.
-    record: u32,
+    all_time_peak: u32,
 }
 
 /// How a second's load is reduced to one number.
@@ -44,23 +44,23 @@ struct Second {
 #[derive(Clone, Default)]
 struct Seconds {
     past: VecDeque<(Time, Second)>,
-    /// The current second runs from `start`, and has been measured until `counted`.
+    /// The current second runs from `start`, and has been measured until `measured_until`.
     start: Time,
-    counted: Time,
+    measured_until: Time,
     unfinished: Second,
     current: [f64; FOLLOWED],
 }
 
 impl Seconds {
     fn advance(&mut self, now: Time) {
-        while self.counted < now {
+        while self.measured_until < now {
             let end = self.start + SECOND;
-            let elapsed = now.min(end).since(self.counted);
+            let elapsed = now.min(end).since(self.measured_until);
             for (sum, load) in self.unfinished.sums.iter_mut().zip(self.current) {
                 *sum += load * elapsed.as_secs_f64();
             }
-            self.counted += elapsed;
-            if self.counted == end {
+            self.measured_until += elapsed;
+            if self.measured_until == end {
                 if self.past.len() > LONG_SECONDS as usize {
                     self.past.pop_front();
                 }
@@ -81,7 +81,7 @@ impl Load {
             seconds: Seconds::default(),
             overall: Sampled::new(Span::from_millis(250)),
             peak: 0,
-            record: 0,
+            all_time_peak: 0,
         }
     }
 
@@ -93,8 +93,8 @@ impl Load {
             seconds.unfinished.peaks[index] = seconds.unfinished.peaks[index].max(load);
         }
         self.overall.record(world.now(), || {
-            let new_peak = new_record(world, self.record);
-            self.record = self.record.max(new_peak);
+            let new_peak = new_all_time_peak(world, self.all_time_peak);
+            self.all_time_peak = self.all_time_peak.max(new_peak);
             overall(world, std::mem::take(&mut self.peak).max(new_peak))
         });
     }
@@ -125,7 +125,10 @@ impl Load {
 
     /// The lines of the busiest server and of the average, up to now.
     pub fn busiest_and_average(&self, world: &World<Node>) -> [Vec<(f64, f64)>; 2] {
-        let present = overall(world, self.peak.max(new_record(world, self.record)));
+        let present = overall(
+            world,
+            self.peak.max(new_all_time_peak(world, self.all_time_peak)),
+        );
         std::array::from_fn(|index| {
             let mut line = self.overall.line(|sample| Some(sample[index]));
             line.push((world.now().as_secs_f64(), present[index]));
@@ -144,11 +147,11 @@ fn loads(world: &World<Node>) -> impl ExactSizeIterator<Item = f64> {
     })
 }
 
-/// The highest load so far if it beats `record`, and otherwise 0. Responses do not report every
+/// The highest load so far if it beats `previous_peak`, and otherwise 0. Responses do not report every
 /// peak, because the balancer drops those that come too late.
-fn new_record(world: &World<Node>, record: u32) -> u32 {
+fn new_all_time_peak(world: &World<Node>, previous_peak: u32) -> u32 {
     let peaks = world.nodes().iter().filter_map(|node| match node {
-        Node::Server(server) if server.peak > record => Some(server.peak),
+        Node::Server(server) if server.peak > previous_peak => Some(server.peak),
         _ => None,
     });
     peaks.max().unwrap_or(0)

@@ -1,5 +1,5 @@
-//! The service at work: requests flow from the client, through the balancer, into each server's
-//! queue and on to its workers.
+//! The diagram of the service: requests flow from the client, through the balancer, into each
+//! server's queue and on to its workers.
 
 mod balancer;
 mod calls;
@@ -34,10 +34,10 @@ const LANES_MAX: usize = 12;
 /// Of a larger cluster, only the first servers are drawn.
 const DRAWN_MAX: usize = 64;
 
-/// A health check, and its reply.
-const HEALTH: [&str; 2] = ["health check", "healthy"];
+/// The labels of a health check and of its reply.
+const HEALTH_LABELS: [&str; 2] = ["health check", "healthy"];
 
-/// One server.
+/// The state that is drawn in one server's lane.
 struct Lane {
     name: Label,
     tone: Tone,
@@ -87,17 +87,19 @@ pub(super) struct Flow {
 
 pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow) {
     let settings = run.config();
-    let drawn = &members[..members.len().min(DRAWN_MAX)];
-    let is_few = drawn.len() <= LANES_MAX;
+    let visible = &members[..members.len().min(DRAWN_MAX)];
+    let has_lanes = visible.len() <= LANES_MAX;
     let is_fifo = settings.discipline == Discipline::Fifo;
     let by_hand = settings.arrivals == Pace::None;
     let has_pool = |member: &Member| member.server.station.plan().workers > 1;
-    let readout = (settings.arrivals == Pace::Closed).then(|| Readout::of(run, drawn));
+    let readout = (settings.arrivals == Pace::Closed).then(|| Readout::of(run, visible));
     // When one server is slow, the others' workers are nearly always idle, so show the latencies
     // instead of the workers.
-    let compares = settings.is_balanced() && readout.as_ref().is_some_and(Readout::is_uneven);
-    let shows_workers =
-        is_few && !compares && (by_hand || drawn.len() == 1 || drawn.iter().any(has_pool));
+    let shows_latencies =
+        settings.is_balanced() && readout.as_ref().is_some_and(Readout::is_uneven);
+    let shows_workers = has_lanes
+        && !shows_latencies
+        && (by_hand || visible.len() == 1 || visible.iter().any(has_pool));
     let counts: Vec<u32> = members.iter().map(|member| member.count).collect();
     let percents = whole_percents(&counts);
     let lane = |(index, member): (usize, &Member)| {
@@ -106,21 +108,21 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
         } else {
             member.active()
         };
-        let abandoned = if is_few && queued > 0 {
+        let abandoned = if has_lanes && queued > 0 {
             // The oldest requests time out first, and they are the ones being served, so subtract
             // those to get the abandoned requests in the queue.
             given_up(run, member).saturating_sub(member.active() - queued)
         } else {
             0
         };
-        let latencies = run.system.of_server(member.id).filter(|_| is_few);
+        let latencies = run.system.of_server(member.id).filter(|_| has_lanes);
         let median_ms = latencies.and_then(|all| all.quantile(0.5));
         Lane {
             name: member.name.clone(),
             tone: if member.server.is_rejecting {
                 Tone::Bad
             } else {
-                Tone::Series(if is_few { index as u8 % 6 } else { 0 })
+                Tone::Series(if has_lanes { index as u8 % 6 } else { 0 })
             },
             size: settings.size_of(member.id),
             queued,
@@ -131,13 +133,13 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
             percent: percents[index],
             latency: median_ms.map(|ms| Span::from_millis(1).scaled(ms)),
             workers: shows_workers.then(|| Workers::of(run, member)),
-            exchange: (by_hand && is_few).then(|| Exchange::with(run, member)),
+            exchange: (by_hand && has_lanes).then(|| Exchange::with(run, member)),
         }
     };
     let flow = Flow {
-        lanes: drawn.iter().enumerate().map(lane).collect(),
+        lanes: visible.iter().enumerate().map(lane).collect(),
         servers: members.len(),
-        routing: Routing::of(run, drawn),
+        routing: Routing::of(run, visible),
         unbalanced: unbalanced_titles(run),
         window: format!("last {} s", number(settings.window.as_secs_f64())),
         readout,
@@ -145,12 +147,12 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
         by_hand,
         unconfirmed: by_hand.then(|| calls::unconfirmed_write(run)).flatten(),
     };
-    (cluster(run, drawn, &flow.lanes), flow)
+    (cluster(run, visible, &flow.lanes), flow)
 }
 
 pub(super) fn interest(run: &Scene<Service>, flight: &Flight<'_, Message>) -> Interest {
     let settings = run.config();
-    let drawn = settings.first_server().index() + DRAWN_MAX;
+    let visible_nodes = settings.first_server().index() + DRAWN_MAX;
     let is_by_hand = |number| {
         client(run)
             .calls
@@ -158,7 +160,7 @@ pub(super) fn interest(run: &Scene<Service>, flight: &Flight<'_, Message>) -> In
             .is_some_and(|call| call.by_hand)
     };
     match flight.message {
-        _ if flight.from.max(flight.to).index() >= drawn => Interest::None,
+        _ if flight.from.max(flight.to).index() >= visible_nodes => Interest::None,
         Message::Check { .. } | Message::Alive { .. } => match balancer_of(run) {
             Some(balancer) if balancer.workers.len() > LANES_MAX => Interest::None,
             _ => Interest::Routine,
@@ -202,8 +204,8 @@ fn cluster(run: &Scene<Service>, members: &[Member], lanes: &[Lane]) -> Topology
             404 => MessageStyle::reply("404 Not Found").tone(tone(reply.node)),
             _ => MessageStyle::reply("503 Unavailable").tone(Tone::Bad),
         },
-        Message::Check { .. } => MessageStyle::request(HEALTH[0]).tone(Tone::Muted),
-        Message::Alive { .. } => MessageStyle::reply(HEALTH[1]).tone(Tone::Muted),
+        Message::Check { .. } => MessageStyle::request(HEALTH_LABELS[0]).tone(Tone::Muted),
+        Message::Alive { .. } => MessageStyle::reply(HEALTH_LABELS[1]).tone(Tone::Muted),
     };
     let hub = NodeId(first.0 - 1);
     let view = ClusterView::of(run).nodes(node).messages(style);
@@ -240,13 +242,13 @@ fn client_node(run: &Scene<Service>) -> TopologyNode {
 fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNode {
     let settings = run.config();
     let id = member.id;
-    let own = settings.slowness(member.server.load_factor(id, settings));
-    let state = match own * run.network().slowness(id) {
+    let configured_slowdown = settings.slowness(member.server.load_factor(id, settings));
+    let state = match configured_slowdown * run.network().slowness(id) {
         _ if !run.is_up(id) => String::new(),
         _ if member.server.is_rejecting => "failing".into(),
         // Give no number for so large a ratio of work, because it is far from the ratio of the
         // latencies, which include the network.
-        _ if own >= 100.0 => "much slower".into(),
+        _ if configured_slowdown >= 100.0 => "much slower".into(),
         factor @ 9.95.. => format!("{factor:.0}× slower"),
         factor @ 1.05.. => format!("{}× slower", libm::round(factor * 10.0) / 10.0),
         factor @ ..0.95 => format!("{:.1}× faster", 1.0 / factor),
@@ -286,7 +288,7 @@ impl Diagram for Flow {
         // only once they have moved.
         let shows_health = pen.shows("health") && self.servers <= LANES_MAX;
         cluster.messages.retain(|message| {
-            !HEALTH.contains(&&*message.name) || shows_health && message.progress > 0.0
+            !HEALTH_LABELS.contains(&&*message.name) || shows_health && message.progress > 0.0
         });
         if lanes::fit(self, pen) {
             lanes::paint(self, cluster, pen);
@@ -311,10 +313,10 @@ impl Diagram for Flow {
             sentences.push(format!("Server {name} is {size} times the standard size."));
         }
         if self.servers > LANES_MAX {
-            let drawn = self.lanes.len();
+            let visible = self.lanes.len();
             let longest = self.most_active();
             sentences.push(format!(
-                "The busiest of {drawn} servers has {}, and the peak so far is {}.",
+                "The busiest of {visible} servers has {}, and the peak so far is {}.",
                 requests(longest),
                 self.peak()
             ));
@@ -382,11 +384,11 @@ fn requests(count: u32) -> String {
     counted(count.into(), "request", "requests")
 }
 
-/// Sets the pieces of a line one after another, so that the narration can highlight one of them.
-/// Returns where the next piece would start.
+/// Draws the pieces of a line of text one after another, so that the narration can highlight one of
+/// them. Returns where the next piece would start.
 fn phrase(pen: &mut Pen, pieces: &[(&str, TextStyle)], mut at: Point) -> Point {
-    for (words, style) in pieces.iter().filter(|(words, _)| !words.is_empty()) {
-        at.x = pen.text(words, at, *style).right() + style.size * 0.34;
+    for (text, style) in pieces.iter().filter(|(text, _)| !text.is_empty()) {
+        at.x = pen.text(text, at, *style).right() + style.size * 0.34;
     }
     at
 }

@@ -14,12 +14,12 @@ use faultline_view::{Label, Panel, Tone, View};
 use super::load::{FOLLOWED, Statistic};
 use super::manual_calls::request;
 use super::process::Ended;
-use super::report::{FEW_MAX, Measure};
+use super::report::{Measure, SMALL_CLUSTER_MAX};
 use super::{Member, Service, client, figures, line_up, mechanism, members};
 use crate::charts::{self, failure_tone, if_tall, over_long_time, stacked};
 
 /// How many of the latest responses the table lists, and how many requests the chart shows.
-const ANSWERS_MAX: usize = 8;
+const RESPONSES_MAX: usize = 8;
 const BARS_MAX: usize = 5;
 
 pub(super) fn view(run: &Scene<Service>) -> View {
@@ -31,19 +31,25 @@ pub(super) fn view(run: &Scene<Service>) -> View {
     let or_tail_bar = |charts| either([if_tall(charts), chart(tail_bar(measure, run))]);
     let (headline, charts) = match measure {
         _ if run.config().line_up => line_up::results(run),
-        Measure::Answers => (answered(run), chart(latest_requests(run))),
+        Measure::Answers => (answered_headline(run), chart(latest_requests(run))),
         Measure::Median => (
             median(run),
             stacked(slowdown(run, &members[0]), [latency()]),
         ),
-        Measure::Throughput => (pace(run), stacked(throughput(run), [latency()])),
-        Measure::Timeouts => (lost(run), stacked(timeouts(run), [latency(), mean_load()])),
+        Measure::Throughput => (
+            throughput_headline(run),
+            stacked(throughput(run), [latency()]),
+        ),
+        Measure::Timeouts => (
+            timeouts_headline(run),
+            stacked(timeouts(run), [latency(), mean_load()]),
+        ),
         Measure::Queues => (
-            peak(run, &members),
+            peak_queue_headline(run, &members),
             or_tail_bar(stacked(load(run, &members, Statistic::Peak), [latency()])),
         ),
         Measure::Tail => (
-            tail(run, &members),
+            tail_latency_headline(run, &members),
             or_tail_bar(stacked(latency(), [mean_load()])),
         ),
     };
@@ -61,8 +67,8 @@ pub(super) fn view(run: &Scene<Service>) -> View {
         cluster,
         mechanism: Mechanism::new(flow),
         panels: vec![match measure {
-            Measure::Answers => answers(run),
-            _ => nodes(run, members),
+            Measure::Answers => responses_table(run),
+            _ => servers_table(run, members),
         }],
         ..View::default()
     }
@@ -74,20 +80,20 @@ fn headline(run: &Scene<Service>, value: &str, name: &str, detail: &str) -> Bloc
         .and(name)
         .strong()
         .and(format!("\n{detail}"))
-        .says(alternative(run, &format!("{value} {name}, {detail}")))
+        .says(text_alternative(run, &format!("{value} {name}, {detail}")))
 }
 
 /// A headline's text alternative adds the latency of the whole run, which the metrics report and
 /// lessons may quote.
-fn alternative(run: &Scene<Service>, headline: &str) -> String {
-    let whole = run.system.latencies.percentiles().map(|all| {
+fn text_alternative(run: &Scene<Service>, headline: &str) -> String {
+    let overall = run.system.latencies.percentiles().map(|all| {
         let [median, p95] = [all.p50, all.p95].map(seconds);
         format!(". Over the whole run, the median latency is {median} and the p95 is {p95}")
     });
-    format!("{headline}{}", whole.unwrap_or_default())
+    format!("{headline}{}", overall.unwrap_or_default())
 }
 
-fn answered(run: &Scene<Service>) -> Block {
+fn answered_headline(run: &Scene<Service>) -> Block {
     let [answered, sent] = [figures::answered(run), run.counter("requests_sent")].map(grouped);
     figure(format!("{answered} of {sent}")).and("requests\nanswered in time")
 }
@@ -97,11 +103,11 @@ fn median(run: &Scene<Service>) -> Block {
     figure(median).and("latency")
 }
 
-fn tail(run: &Scene<Service>, members: &[Member]) -> Block {
+fn tail_latency_headline(run: &Scene<Service>, members: &[Member]) -> Block {
     let [median, p95] = figures::latencies(run);
     let timeouts = run.counter("timeouts");
     let detail = match timeouts {
-        0 if members.len() > FEW_MAX => {
+        0 if members.len() > SMALL_CLUSTER_MAX => {
             let peak = grouped(figures::peak(run, members).into());
             format!("peak queue length {peak}")
         }
@@ -113,34 +119,34 @@ fn tail(run: &Scene<Service>, members: &[Member]) -> Block {
 
 /// A headline with the number of requests that timed out. A crash affects too few requests to show
 /// reliably in a latency percentile.
-fn lost(run: &Scene<Service>) -> Block {
+fn timeouts_headline(run: &Scene<Service>) -> Block {
     let [lost, sent] = ["timeouts", "requests_sent"].map(|name| grouped(run.counter(name)));
     headline(run, &lost, "timed out", &format!("of {sent} sent"))
 }
 
 /// A headline with the peak queue length and the p95 latency. The latency is a separate label, so
 /// that a lesson can highlight it.
-fn peak(run: &Scene<Service>, members: &[Member]) -> Block {
+fn peak_queue_headline(run: &Scene<Service>, members: &[Member]) -> Block {
     let peak = grouped(figures::peak(run, members).into());
-    let p95 = p95_words(Measure::Queues, run);
-    let mut words = format!("{peak} peak queue length, p95 latency {p95}");
+    let p95 = format_p95(Measure::Queues, run);
+    let mut label = format!("{peak} peak queue length, p95 latency {p95}");
     let mut block = headline(run, &peak, "peak queue length", "p95 latency ")
         .and(p95)
         .strong();
     if let count @ 1.. = run.counter("timeouts") {
         let timeouts = format!("{} timed out", grouped(count));
-        words = format!("{words}, {timeouts}");
+        label = format!("{label}, {timeouts}");
         block = block.and(", ").and(timeouts).tone(Tone::Bad);
     }
-    block.says(alternative(run, &words))
+    block.says(text_alternative(run, &label))
 }
 
-fn p95_words(measure: Measure, run: &Scene<Service>) -> String {
+fn format_p95(measure: Measure, run: &Scene<Service>) -> String {
     let latency = measure.latency(run);
     latency.map_or_else(|| "–".into(), |latency| seconds(latency.p95))
 }
 
-fn pace(run: &Scene<Service>) -> Block {
+fn throughput_headline(run: &Scene<Service>) -> Block {
     let [median, p95] = figures::latencies(run);
     let detail = format!("median latency {median}, p95 {p95}");
     headline(run, &figures::throughput(run), "requests/s", &detail)
@@ -190,12 +196,12 @@ fn throughput(run: &Scene<Service>) -> Chart {
 /// A bar for the p95 latency alone, for a pane that is too short to tell two lines apart.
 fn tail_bar(measure: Measure, run: &Scene<Service>) -> Chart {
     let p95 = measure.latency(run).unwrap_or_default().p95;
-    let words = p95_words(measure, run);
+    let label = format_p95(measure, run);
     Chart::new(
         Axis::new("", "").including(0.0),
         Axis::new("Latency", "seconds"),
     )
-    .row("p95", tone(0), p95.as_secs_f64(), &words)
+    .row("p95", tone(0), p95.as_secs_f64(), &label)
 }
 
 fn timeouts(run: &Scene<Service>) -> Chart {
@@ -267,10 +273,10 @@ fn ms(span: Span) -> String {
 }
 
 /// A table with a row for each server or, in a large cluster, for the busiest.
-fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
-    let title = if members.len() > FEW_MAX {
+fn servers_table(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
+    let title = if members.len() > SMALL_CLUSTER_MAX {
         members.sort_by_key(|member| (Reverse(member.server.station.active()), member.id));
-        members.truncate(FEW_MAX);
+        members.truncate(SMALL_CLUSTER_MAX);
         "The busiest servers"
     } else {
         "Servers"
@@ -310,7 +316,7 @@ fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
 }
 
 /// A table of the latest finished requests, newest first.
-fn answers(run: &Scene<Service>) -> Panel {
+fn responses_table(run: &Scene<Service>) -> Panel {
     let row_of = |(.., ended): &(Time, NodeId, Ended)| {
         let latency = ms(ended.latency);
         let status = ended.status();
@@ -327,6 +333,6 @@ fn answers(run: &Scene<Service>) -> Panel {
         ("ms", true),
         ("active", true),
     ];
-    let last = run.log().rev().take(ANSWERS_MAX);
+    let last = run.log().rev().take(RESPONSES_MAX);
     table("Latest responses", columns, last.map(row_of))
 }

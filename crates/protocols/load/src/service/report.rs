@@ -8,7 +8,7 @@ use super::{Member, Service, figures, members, unbalanced_titles};
 
 /// The largest cluster that counts as small. In a larger one, a single server that is down makes
 /// little difference.
-pub(super) const FEW_MAX: usize = 12;
+pub(super) const SMALL_CLUSTER_MAX: usize = 12;
 /// The shortest backlog, beyond one request per worker, that counts as growing. A shorter one could
 /// be due to chance, even at a server that cannot keep up.
 const BACKLOG_MIN: u32 = 4;
@@ -35,7 +35,8 @@ pub enum Measure {
 impl Measure {
     pub(super) fn of(run: &Scene<Service>, members: &[Member]) -> Self {
         let settings = run.config();
-        let has_crash = members.len() <= FEW_MAX && members.iter().any(|member| member.down);
+        let has_crash =
+            members.len() <= SMALL_CLUSTER_MAX && members.iter().any(|member| member.down);
         match settings.arrivals {
             Pace::None => Self::Answers,
             Pace::Closed if members.len() == 1 => Self::Median,

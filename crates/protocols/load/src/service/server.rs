@@ -87,7 +87,7 @@ impl Server {
 
     pub fn on_request(&mut self, from: NodeId, request: Request, out: &mut Outbox<'_, Node>) {
         let Request { number, rpc, work } = request;
-        let quick = match rpc {
+        let immediate_reply = match rpc {
             Rpc::Health => Some(Body::Health),
             Rpc::Stats => Some(Body::Stats {
                 load_factor: self.load_factor(out.me(), out.config()),
@@ -98,7 +98,7 @@ impl Server {
             }
             Rpc::Get { .. } | Rpc::Put { .. } => None,
         };
-        if let Some(body) = quick {
+        if let Some(body) = immediate_reply {
             let active = self.station.active() + 1;
             return respond(from, number, active, body, out);
         }
@@ -156,8 +156,8 @@ impl Server {
     /// Applies the slowdown from the `slow` fault, the load factor and the server's size.
     fn update_slowness(&mut self, out: &Outbox<'_, Node>) {
         let settings = out.config();
-        let own = settings.slowness(self.load_factor(out.me(), settings));
-        let slowness = out.slowness() * own / settings.size_of(out.me());
+        let configured_slowdown = settings.slowness(self.load_factor(out.me(), settings));
+        let slowness = out.slowness() * configured_slowdown / settings.size_of(out.me());
         self.station.set_slowness(out.own_time(), slowness);
     }
 

@@ -15,7 +15,7 @@ use super::policy::Policy;
 use super::process::BALANCER;
 
 /// The service time of a request with load factor 0.
-const HANDLING: Span = Span::from_millis(1);
+const BASE_SERVICE_TIME: Span = Span::from_millis(1);
 /// The time that the workshop's `fib(35)` adds to that, on one core.
 const FIB_35_MS: f64 = 885.0;
 /// Each step of the load factor multiplies the time by the golden ratio, as it multiplies the calls
@@ -289,11 +289,11 @@ impl Settings {
 /// A request's service time on an idle standard server.
 fn cost(load_factor: u32) -> Span {
     if load_factor == 0 {
-        return HANDLING;
+        return BASE_SERVICE_TIME;
     }
     let steps = |from, to| (from..to).fold(1.0, |product, _| product * GOLDEN_RATIO);
     let ms = FIB_35_MS * steps(35, load_factor) / steps(load_factor, 35);
-    HANDLING + Span::from_millis(1).scaled(ms)
+    BASE_SERVICE_TIME + Span::from_millis(1).scaled(ms)
 }
 
 #[cfg(test)]

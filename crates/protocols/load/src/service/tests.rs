@@ -68,18 +68,18 @@ fn invalid_commands_are_refused_with_a_hint() {
     }
 }
 
-const ACTIVE: [&str; 3] = ["node.1.active", "node.2.active", "node.3.active"];
+const ACTIVE_METRICS: [&str; 3] = ["node.1.active", "node.2.active", "node.3.active"];
 
 #[test]
 fn route_overrules_the_policy_for_one_request() {
     let set = "policy=round-robin arrivals=none load_factor=35";
     let mut lab = run(set, "0s route 3; 1s put a 1; 1100ms put b 2", "1050ms");
-    assert_eq!(numbers(&lab, ACTIVE), [0.0, 0.0, 1.0]);
+    assert_eq!(numbers(&lab, ACTIVE_METRICS), [0.0, 0.0, 1.0]);
     seek(&mut lab, "1150ms");
-    assert_eq!(numbers(&lab, ACTIVE), [1.0, 0.0, 1.0]);
+    assert_eq!(numbers(&lab, ACTIVE_METRICS), [1.0, 0.0, 1.0]);
     // A server that is out of service leaves the choice to the policy.
     let lab = run(set, "0s crash 3; 4s route 3; 5s put a 1", "5050ms");
-    assert_eq!(numbers(&lab, ACTIVE), [1.0, 0.0, 0.0]);
+    assert_eq!(numbers(&lab, ACTIVE_METRICS), [1.0, 0.0, 0.0]);
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn a_server_that_fails_fast_attracts_requests_and_passes_its_health_checks() {
     let set = "policy=least-connections arrivals=none load_factor=40";
     let commands = "0s reject 2; 1s put a 1; 2s put a 2; 3s put a 3; 4s put a 4; 5s put a 5";
     let lab = run(set, commands, "5500ms");
-    assert_eq!(numbers(&lab, ACTIVE), [1.0, 0.0, 1.0]);
+    assert_eq!(numbers(&lab, ACTIVE_METRICS), [1.0, 0.0, 1.0]);
     assert_eq!(numbers(&lab, ["refused", "nodes_in"]), [3.0, 3.0]);
 }
 
@@ -152,13 +152,13 @@ fn power_of_two_choices_beats_random_by_the_known_margin() {
         let set = "nodes=200 load_factor=35 rate=180.6 demand=exponential discipline=fifo \
                    timeout=60s health_check=0s latency=1ms";
         let mut lab = run(&format!("policy={policy} {set}"), "", "120s");
-        let mut with_four = 0;
+        let mut servers_with_four = 0;
         for second in (122..=300).step_by(2) {
             seek(&mut lab, &format!("{second}s"));
             let members = members(lab.scene());
-            with_four += members.iter().filter(|member| member.active() >= 4).count();
+            servers_with_four += members.iter().filter(|member| member.active() >= 4).count();
         }
-        let share = with_four as f64 / (90.0 * 200.0);
+        let share = servers_with_four as f64 / (90.0 * 200.0);
         let limit = (0..power).fold(1.0, |product, _| product * 0.8);
         assert!(
             (share - limit).abs() < 0.1 * limit + 0.01,
@@ -184,8 +184,8 @@ fn a_single_node_agrees_with_its_formula() {
 #[test]
 fn a_crashed_server_leaves_service_and_returns_after_a_restart() {
     let mut lab = run("", "5s crash 2; 22s restart 2", "20s");
-    let gone = numbers(&lab, ["nodes_in", "node.2.share_percent"]);
-    assert_eq!(gone, [2.0, 0.0], "{}", replay(&lab));
+    let after_crash = numbers(&lab, ["nodes_in", "node.2.share_percent"]);
+    assert_eq!(after_crash, [2.0, 0.0], "{}", replay(&lab));
     expect_said(&lab, &["Server 2 down from 5 s to 20 s."]);
     mechanism::expect_described(&lab, "Server 2 failed its health checks and was removed.");
     mechanism::expect_described(&lab, "gets 52% of the traffic");

@@ -7,7 +7,7 @@ use faultline_sim::{Outbox, Purpose, Span, Stream, Time, TimerId};
 use super::process::{APP, Key, Message, Node, Request, Source, Timer, Traffic};
 
 /// The time of the single burst.
-const HERD_AT: Span = Span::from_millis(1_500);
+const BURST_TIME: Span = Span::from_millis(1_500);
 /// The moving window for recent latencies.
 pub const WINDOW: Span = Span::from_secs(5);
 
@@ -51,7 +51,7 @@ impl Clients {
         if out.config().asks == Traffic::Again {
             self.set_next(out);
         } else if out.life() == 0 {
-            out.set_timer(Timer::Next, HERD_AT);
+            out.set_timer(Timer::Next, BURST_TIME);
         }
     }
 

@@ -7,7 +7,7 @@ use super::nodes;
 use super::process::{APP, Line, Node};
 
 /// Expiries that are at most this far apart belong to one wave.
-const GAP: Span = Span::from_secs(1);
+const WAVE_GAP_MAX: Span = Span::from_secs(1);
 
 /// The first and the last moment of each wave of expiries.
 #[derive(Clone, Debug, Default)]
@@ -32,7 +32,7 @@ impl Expiries {
         let at = Time(world.now().0.saturating_sub(ago.as_nanos()));
         let latest = self.0.latest_mut().next();
         match latest {
-            Some(end) if at <= *end + GAP => *end = at.max(*end),
+            Some(end) if at <= *end + WAVE_GAP_MAX => *end = at.max(*end),
             // A key that starts out expired has no moment to mark.
             _ if at == Time::ZERO => {}
             _ => self.0.record(at, at),

@@ -1,4 +1,5 @@
-//! The stampede at work: requests that miss the cache wait at the database, or for one query.
+//! The diagram of the stampede: requests that miss the cache either queue at the database, or wait
+//! for one shared query.
 
 mod cache;
 mod database;
@@ -59,12 +60,13 @@ pub(super) fn interest(run: &Scene<Stampede>, message: &Message) -> Interest {
     let settings = run.config();
     let app = nodes(run).1;
     let is_herd = settings.asks == Traffic::Once;
-    let is_rare = || settings.key_count == 1 && app.queries().nth(FOLLOWED_QUERIES).is_none();
+    let has_few_queries =
+        || settings.key_count == 1 && app.queries().nth(FOLLOWED_QUERIES).is_none();
     let is_notable = match message {
         Message::Get(_) => is_herd,
-        Message::Value { .. } => is_herd && is_rare(),
-        Message::Query { .. } => is_herd || is_rare(),
-        Message::Row { .. } => is_rare(),
+        Message::Value { .. } => is_herd && has_few_queries(),
+        Message::Query { .. } => is_herd || has_few_queries(),
+        Message::Row { .. } => has_few_queries(),
     };
     if is_notable {
         Interest::Notable
@@ -131,8 +133,8 @@ struct StampedeDiagram {
 impl Diagram for StampedeDiagram {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         // There are few things to draw, so they grow to fill a large canvas.
-        let fitting = (pen.area.width / 48.0).min(pen.area.height / 26.0);
-        pen.unit = pen.unit.max(fitting.min(24.0));
+        let fitted_unit = (pen.area.width / 48.0).min(pen.area.height / 26.0);
+        pen.unit = pen.unit.max(fitted_unit.min(24.0));
         let unit = pen.unit;
         let is_narrow = pen.is_narrow();
         let area = pen
@@ -159,7 +161,9 @@ impl Diagram for StampedeDiagram {
             [(0.0, 0.1), (0.24, 0.5), (0.63, 0.835), (0.85, 0.995)]
         }
         .map(|(from, to)| span(from, to));
-        let within = |rect: Rect, most: f32| rect.inset(0.0, (rect.height - most).max(0.0) / 2.0);
+        let within = |rect: Rect, max_height: f32| {
+            rect.inset(0.0, (rect.height - max_height).max(0.0) / 2.0)
+        };
         let app = within(app, self.cache.height() * unit);
         let tray = within(tray, 11.0 * unit);
         let store = within(store, store.width * 1.35);
@@ -175,14 +179,14 @@ impl Diagram for StampedeDiagram {
         };
         let fixed = [laptop(0), app.center(), store.center()].into_iter();
         let places: Vec<Point> = fixed.chain((1..laptops).map(laptop)).collect();
-        let drawn = fanned_out(cluster, laptops);
+        let topology = fanned_out(cluster, laptops);
         let radius = (pitch * 0.44).min(clients.width * 0.36).max(0.7 * unit);
-        let mut layout = ClusterLayout::at(&drawn, pen, body, &places, radius);
+        let mut layout = ClusterLayout::at(&topology, pen, body, &places, radius);
         layout.spots[APP.index()].fill(app.inset(0.0, 0.2 * unit));
         layout.spots[DATABASE.index()].fill(store);
         let has_queue = pen.shows("queue");
         layout.spots[DATABASE.index()].tray = has_queue.then_some(tray);
-        layout.paint(&drawn, pen);
+        layout.paint(&topology, pen);
         self.cache.paint(app.inset(0.55 * unit, 0.7 * unit), pen);
         self.database.paint(has_queue.then_some(tray), store, pen);
 
@@ -211,7 +215,7 @@ impl Diagram for StampedeDiagram {
             (tray, "Queue", [count(queued), String::new()], "queued"),
             (store, "Database", busy, "running"),
         ];
-        for (column, name, figure, words) in columns {
+        for (column, name, figure, label) in columns {
             if column == tray && !has_queue {
                 continue;
             }
@@ -221,7 +225,7 @@ impl Diagram for StampedeDiagram {
             let at = Point::new(x, column.bottom() + unit);
             pen.text_within(&[&figure[0], &figure[1]], at, large, column.width);
             let small = pen.small(Tone::Muted);
-            let mut start = at.moved(-small.width(words) / 2.0, 1.3 * unit);
+            let mut start = at.moved(-small.width(label) / 2.0, 1.3 * unit);
             // Write "open" before "requests", which alone would read as the total so far. It is a
             // separate text because lessons highlight the noun.
             if column == clients && !does_open_fit {
@@ -230,7 +234,7 @@ impl Diagram for StampedeDiagram {
                 pen.text("open", start, small);
                 start.x += width;
             }
-            pen.text(words, start, small);
+            pen.text(label, start, small);
         }
     }
 
@@ -253,11 +257,11 @@ impl Diagram for StampedeDiagram {
 
 /// The cluster without labels, and with the clients' node repeated so that their messages spread.
 fn fanned_out(cluster: &Topology, laptops: u32) -> Topology {
-    let mut drawn = cluster.clone();
+    let mut topology = cluster.clone();
     // One line between the partition's sides would cross the queue, so mark each cut link
     // separately instead.
-    drawn.sides.clear();
-    for node in &mut drawn.nodes {
+    topology.sides.clear();
+    for node in &mut topology.nodes {
         node.label = Default::default();
     }
     let laptop = |index: u32| {
@@ -268,21 +272,21 @@ fn fanned_out(cluster: &Topology, laptops: u32) -> Topology {
         }
     };
     for a in (1..laptops).map(laptop) {
-        drawn.nodes.push(drawn.nodes[0].clone());
+        topology.nodes.push(topology.nodes[0].clone());
 
         let link = cluster.links.first();
-        drawn
+        topology
             .links
             .extend(link.map(|link| TopologyLink { a, ..*link }));
     }
-    for message in &mut drawn.messages {
+    for message in &mut topology.messages {
         for end in [&mut message.from, &mut message.to] {
             if *end == CLIENTS.0 {
                 *end = laptop(message.number % laptops);
             }
         }
     }
-    drawn
+    topology
 }
 
 /// The radius and the centres of `slots` places in a rectangle, column by column from the right.
@@ -303,8 +307,8 @@ fn places(rect: Rect, slots: usize) -> (f32, impl Fn(usize) -> Point) {
     (across.min(down) * 0.4, center)
 }
 
-/// One dot for each waiting request, up to the number of slots.
-fn waiting_room(rect: Rect, count: usize, slots: usize, tone: Tone, pen: &mut Pen) {
+/// Draws one dot for each waiting request, up to the number of slots.
+fn paint_waiting(rect: Rect, count: usize, slots: usize, tone: Tone, pen: &mut Pen) {
     let (radius, center) = places(rect, slots);
     let radius = radius.min(0.55 * pen.unit);
     let count = count.min(slots);

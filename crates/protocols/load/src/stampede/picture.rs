@@ -53,14 +53,14 @@ fn headline(run: &Scene<Stampede>) -> Block {
     let queries = run.counter("db_queries");
     let noun = noun_for(queries, ("query", "queries"));
     if run.config().asks == Traffic::Again {
-        let most = run
+        let peak = run
             .system
             .waiting
             .line(run.now())
             .into_iter()
             .map(|(_, count)| count as u64);
-        let most = counted(most.max().unwrap_or(0), "request", "requests");
-        return figure(grouped(queries)).and(format!("{noun} so far,\nup to {most} waiting"));
+        let peak = counted(peak.max().unwrap_or(0), "request", "requests");
+        return figure(grouped(queries)).and(format!("{noun} so far,\nup to {peak} waiting"));
     }
     let longest = seconds(nodes(run).0.longest_wait(run.now())).replace(' ', "\u{a0}");
     figure(grouped(queries)).and(match sharing(run) {
@@ -91,8 +91,8 @@ fn backlog(run: &Scene<Stampede>) -> Chart {
     } else if let Some(&peak) = requests.iter().max_by(|a, b| a.1.total_cmp(&b.1))
         && peak.1 > 1.0
     {
-        let words = format!("1 query for {}", grouped(peak.1 as u64));
-        chart = chart.note((peak.0, 1.0), &words, QUERY);
+        let label = format!("1 query for {}", grouped(peak.1 as u64));
+        chart = chart.note((peak.0, 1.0), &label, QUERY);
     }
     chart
         .line(Line::new("Requests", SHARED, requests).steps().area())

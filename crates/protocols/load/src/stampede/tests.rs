@@ -148,7 +148,7 @@ fn early_expiry_refreshes_a_few_times_and_always_before_the_expiry() {
             ("connections", "100"),
         ];
         let set = [&[("asks", "again"), ("protection", "early")], &set[..]].concat();
-        let mut all = 0.0;
+        let mut total_queries = 0.0;
         let mut renewals = 0.0;
         for seed in 1..=5 {
             let lab = run::<Stampede>(&set, &[], "195s", seed);
@@ -162,11 +162,14 @@ fn early_expiry_refreshes_a_few_times_and_always_before_the_expiry() {
             );
             // Only the requests that refresh have to wait, for two seconds, and none queues.
             assert!(number(&lab, "latency_ms_p99") < 5.0, "{}", replay(&lab));
-            all += queries;
+            total_queries += queries;
             renewals += queries - duplicates;
         }
-        let each = all / renewals;
-        assert!(expected.contains(&each), "beta {beta}: {each}");
+        let queries_per_renewal = total_queries / renewals;
+        assert!(
+            expected.contains(&queries_per_renewal),
+            "beta {beta}: {queries_per_renewal}"
+        );
     }
 }
 

@@ -56,13 +56,13 @@ fn write_quorum(lab: &Lab, _: f64) -> Result<(), Breach> {
         };
         let holders: Vec<_> = MACHINES.into_iter().filter(has_stored).collect();
         if holders.len() < QUORUM {
-            let found = format!(
+            let message = format!(
                 "{} returned True, but {} had stored it. {}",
-                call(write),
+                describe_call(write),
                 too_few(&holders),
-                attempts(write, RequestKind::Put)
+                describe_missing_replicas(write, RequestKind::Put)
             );
-            return Err(violation(lab, write, &found, write.requests.last()));
+            return Err(violation(lab, write, &message, write.requests.last()));
         }
     }
     Ok(())
@@ -74,14 +74,14 @@ fn read_quorum(lab: &Lab, _: f64) -> Result<(), Breach> {
         if let Outcome::Found(value) = &read.outcome
             && replied.len() < QUORUM
         {
-            let found = format!(
+            let message = format!(
                 "{} returned {}, but {} had replied, so another may hold a newer value. {}",
-                call(read),
+                describe_call(read),
                 excerpt(value),
                 too_few(&replied),
-                attempts(read, RequestKind::Get)
+                describe_missing_replicas(read, RequestKind::Get)
             );
-            return Err(violation(lab, read, &found, read.requests.last()));
+            return Err(violation(lab, read, &message, read.requests.last()));
         }
     }
     Ok(())
@@ -116,15 +116,15 @@ fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Breach> {
             }
             _ => continue,
         };
-        let truth = match latest.and_then(|write| Some((write.writes.as_ref()?, write.ended))) {
+        let expected = match latest.and_then(|write| Some((write.writes.as_ref()?, write.ended))) {
             Some((value, at)) => format!("{value} had been written at {}", seconds(at)),
             None => "that key had never been written".to_owned(),
         };
-        let call = call(read);
-        let replies = replies(read);
-        let found = format!("{call} returned {returned}, but {truth}. {replies}");
-        let found = found + restart_note(lab, read);
-        return Err(violation(lab, read, &found, None));
+        let call = describe_call(read);
+        let replies = describe_replies(read);
+        let message = format!("{call} returned {returned}, but {expected}. {replies}");
+        let message = message + restart_note(lab, read);
+        return Err(violation(lab, read, &message, None));
     }
     Ok(())
 }
@@ -146,16 +146,16 @@ fn lasting_writes(lab: &Lab, _: f64) -> Result<(), Breach> {
         if let (Some(seen), Some(written)) = (seen, &write.writes)
             && written != value
         {
-            let found = format!(
+            let message = format!(
                 "{} returned {}, which had been read at {} and then overwritten with {written} at \
                  {}. {}",
-                call(read),
+                describe_call(read),
                 excerpt(value),
                 seconds(seen.ended),
                 seconds(write.ended),
-                replies(read)
+                describe_replies(read)
             );
-            return Err(violation(lab, read, &found, None));
+            return Err(violation(lab, read, &message, None));
         }
     }
     Ok(())
@@ -173,14 +173,14 @@ fn available(lab: &Lab, limit_s: f64) -> Result<(), Breach> {
             continue;
         }
         let took = operation.ended.since(operation.began).as_secs_f64();
-        let (what, details) = match &operation.outcome {
+        let (failure, details) = match &operation.outcome {
             _ if took > limit_s => (
                 format!("was still running after {took:.1} s"),
                 String::new(),
             ),
             Outcome::NotStored => (
                 "returned False".into(),
-                attempts(operation, RequestKind::Put),
+                describe_missing_replicas(operation, RequestKind::Put),
             ),
             // With enough replies, None is a wrong result rather than a failure.
             Outcome::Nothing
@@ -189,15 +189,20 @@ fn available(lab: &Lab, limit_s: f64) -> Result<(), Breach> {
             {
                 (
                     "returned None".into(),
-                    attempts(operation, RequestKind::Get),
+                    describe_missing_replicas(operation, RequestKind::Get),
                 )
             }
             _ => continue,
         };
-        let call = call(operation);
+        let call = describe_call(operation);
         let responsive = names(&operation.responsive);
-        let found = format!("{call} {what}, although {responsive} were responding. {details}");
-        return Err(violation(lab, operation, &found, operation.requests.last()));
+        let message = format!("{call} {failure}, although {responsive} were responding. {details}");
+        return Err(violation(
+            lab,
+            operation,
+            &message,
+            operation.requests.last(),
+        ));
     }
     Ok(())
 }
@@ -230,12 +235,16 @@ fn read_repair(lab: &Lab, _: f64) -> Result<(), Breach> {
                 continue;
             }
             let repair = repairs.next_back();
-            let did = match repair.and_then(|request| request.record.as_ref()) {
+            let action = match repair.and_then(|request| request.record.as_ref()) {
                 Some(record) => format!("wrote back {record} instead of {newest}"),
                 None => format!("did not write {newest} back to it"),
             };
-            let found = format!("{} found that {}, but {did}.", call(read), held(behind));
-            return Err(violation(lab, read, &found, repair.or(Some(behind))));
+            let message = format!(
+                "{} found that {}, but {action}.",
+                describe_call(read),
+                describe_record(behind)
+            );
+            return Err(violation(lab, read, &message, repair.or(Some(behind))));
         }
     }
     Ok(())
@@ -247,18 +256,20 @@ fn last_stored<'a>(operations: &'a [Operation], key: &str) -> Option<&'a Operati
     all.rfind(|write| write.key == key && write.outcome == Outcome::Stored)
 }
 
-fn violation(lab: &Lab, of: &Operation, found: &str, request: Option<&Request>) -> Breach {
+fn violation(lab: &Lab, operation: &Operation, message: &str, request: Option<&Request>) -> Breach {
     let line = request.and_then(|request| request.line(lab));
     let call = Call {
-        at: of.ended,
+        at: operation.ended,
         node: CLIENT,
-        message: request.or(of.requests.last()).map(|request| request.id),
+        message: request
+            .or(operation.requests.last())
+            .map(|request| request.id),
     };
-    Breach::new(found.trim_end()).in_call(call).on_line(line)
+    Breach::new(message.trim_end()).in_call(call).on_line(line)
 }
 
 /// The start of a sentence about an operation, such as "At 3.2 s, the read of test_key_1".
-fn call(operation: &Operation) -> String {
+fn describe_call(operation: &Operation) -> String {
     let at = seconds(operation.ended);
     let key = &operation.key;
     match &operation.writes {
@@ -267,8 +278,8 @@ fn call(operation: &Operation) -> String {
     }
 }
 
-/// Which replicas were not asked, did not respond, or rejected a put.
-fn attempts(operation: &Operation, kind: RequestKind) -> String {
+/// Describes which replicas were sent no request, did not respond, or rejected a put.
+fn describe_missing_replicas(operation: &Operation, kind: RequestKind) -> String {
     let mut skipped = Vec::new();
     let mut silent = Vec::new();
     let mut rejecting = Vec::new();
@@ -288,20 +299,26 @@ fn attempts(operation: &Operation, kind: RequestKind) -> String {
         (rejecting, "", " rejected the version as too low."),
         (skipped, "Your code sent nothing to ", "."),
     ];
-    let sentences = sentences.into_iter().filter(|(who, ..)| !who.is_empty());
-    let sentences = sentences.map(|(who, start, end)| format!("{start}{}{end}", names(&who)));
+    let sentences = sentences
+        .into_iter()
+        .filter(|(replicas, ..)| !replicas.is_empty());
+    let sentences =
+        sentences.map(|(replicas, start, end)| format!("{start}{}{end}", names(&replicas)));
     sentences.collect::<Vec<_>>().join(" ")
 }
 
 /// Describes the record that each replica returned to a read.
-fn replies(read: &Operation) -> String {
+fn describe_replies(read: &Operation) -> String {
     match &read.replies()[..] {
         [] => "No replica had replied.".to_owned(),
-        replies => format!("{}.", listed(replies.iter().copied().map(held), "and")),
+        replies => format!(
+            "{}.",
+            listed(replies.iter().copied().map(describe_record), "and")
+        ),
     }
 }
 
-fn held(reply: &Request) -> String {
+fn describe_record(reply: &Request) -> String {
     match &reply.record {
         Some(record) => format!("{} had {record}", name(reply.replica)),
         None => format!("{} had no value", name(reply.replica)),

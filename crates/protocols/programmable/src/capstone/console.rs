@@ -16,21 +16,21 @@ const SCRIPTS: &[Script] = &[
         Ok(Typed {
             set: Vec::new(),
             commands: vec!["monkey on".into()],
-            prints: Prints::Live(Rc::new(kills), Some("monkey off".into())),
+            prints: Prints::Live(Rc::new(monkey_output), Some("monkey off".into())),
         })
     }),
     Script::new("capstone_client.py", &[], |_, _| Ok(Typed::screen())),
 ];
 
 /// The base of the replicas' ports: node 1 listens on this port plus one.
-const PORTS_AFTER: u32 = 5_000;
+const PORT_BASE: u32 = 5_000;
 
 fn start(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     let id = line.option("--id").unwrap_or("1");
     let replica = MACHINES.into_iter().find(|node| node.0.to_string() == id);
     let replica = replica
         .ok_or_else(|| CommandError("the capstone has three nodes; use --id 1, 2 or 3".into()))?;
-    let port = PORTS_AFTER + replica.0;
+    let port = PORT_BASE + replica.0;
     let ignored = line.fixed("--port", &port);
     let text = format!(
         "{ignored}Node {id} runs on port {port}, as replica {}.",
@@ -39,7 +39,7 @@ fn start(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     Ok(Typed::starts(lab.scene::<Capstone>(), replica, text))
 }
 
-fn kills(lab: &Lab) -> String {
+fn monkey_output(lab: &Lab) -> String {
     let lines = lab.scene::<Capstone>().system.monkey.lines.iter();
     let lines: String = lines.map(|(_, line)| format!("\n{line}")).collect();
     format!("😈 Chaos Script Started... (Press Ctrl+C to stop){lines}")

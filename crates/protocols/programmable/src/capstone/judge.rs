@@ -35,7 +35,7 @@ pub struct Over {
 /// Tracks the values that a read may return, and counts correct and incorrect results.
 #[derive(Clone, Debug, Default)]
 pub struct Judge {
-    keys: LiteMap<Label, Known>,
+    keys: LiteMap<Label, KeyState>,
     /// When each write returned, and whether it succeeded.
     pub writes: Vec<(Time, bool)>,
     pub reads_ok: u64,
@@ -49,7 +49,7 @@ pub struct Judge {
 
 /// The values that a key may hold.
 #[derive(Clone, Debug, Default)]
-struct Known {
+struct KeyState {
     value: Option<Label>,
     /// Writes that failed or are in progress. Each may still take effect, once.
     unconfirmed: Vec<Label>,
@@ -58,22 +58,23 @@ struct Known {
 impl Judge {
     pub fn begin(&mut self, call: &Call) {
         if let Some((value, _)) = &call.written {
-            self.known(&call.key).unconfirmed.push(value.clone());
+            self.key_state(&call.key).unconfirmed.push(value.clone());
         }
     }
 
-    fn known(&mut self, key: &Label) -> &mut Known {
+    fn key_state(&mut self, key: &Label) -> &mut KeyState {
         self.keys.entry(key.clone()).or_default()
     }
 
     /// The replica count of the least replicated key: the disks that hold its acknowledged value,
     /// or an unconfirmed write that may replace it. None before the first successful write.
     pub fn fewest_copies(&self, disks: [&Disk; MACHINES.len()]) -> Option<usize> {
-        let copies = self.keys.iter().filter_map(|(key, known)| {
-            let value = known.value.as_ref()?;
-            let held = disks.iter().filter_map(|disk| disk.get(key));
-            let current =
-                held.filter(|held| held.value == *value || known.unconfirmed.contains(&held.value));
+        let copies = self.keys.iter().filter_map(|(key, key_state)| {
+            let value = key_state.value.as_ref()?;
+            let records = disks.iter().filter_map(|disk| disk.get(key));
+            let current = records.filter(|record| {
+                record.value == *value || key_state.unconfirmed.contains(&record.value)
+            });
             Some(current.count())
         });
         copies.min()
@@ -83,7 +84,7 @@ impl Judge {
         self.writes.iter().filter(|(_, stored)| *stored).count()
     }
 
-    fn blame(&mut self, why: String) {
+    fn record_mistake(&mut self, why: String) {
         self.fault.get_or_insert(why.into());
     }
 
@@ -95,19 +96,19 @@ impl Judge {
         };
         self.writes.push((over.at, stored));
         if stored {
-            let known = self.known(key);
-            known.unconfirmed.retain(|other| other != value);
-            known.value = Some(value.clone());
+            let key_state = self.key_state(key);
+            key_state.unconfirmed.retain(|other| other != value);
+            key_state.value = Some(value.clone());
             if copies < QUORUM {
-                let few = ["no replica has it", "only one replica has it"][copies];
-                self.blame(format!(
-                    "write_quorum() reported {key} as stored, but {few}. Count the replicas whose \
+                let holders = ["no replica has it", "only one replica has it"][copies];
+                self.record_mistake(format!(
+                    "write_quorum() reported {key} as stored, but {holders}. Count the replicas whose \
                      put() returned True, and require {QUORUM}."
                 ));
             }
         } else if over.up.len() >= QUORUM {
             let up = listed(over.up.iter().map(|node| name(*node)), "and");
-            self.blame(format!(
+            self.record_mistake(format!(
                 "write_quorum() gave up on {key}, though {up} were up. Try every replica, and carry \
                  on if one does not respond."
             ));
@@ -115,38 +116,44 @@ impl Judge {
     }
 
     /// Records the result of `read_quorum`, and returns whether it counts as a response. Finding
-    /// nothing without a quorum is a failure instead. `loses` is whether crashed replicas lose
+    /// nothing without a quorum is a failure instead. `loses_disk` is whether crashed replicas lose
     /// their disks.
-    pub fn read(&mut self, call: &Call, over: &Over, found: Option<&Label>, loses: bool) -> bool {
-        let known = self.known(&call.key);
-        if found.is_none() && known.value.is_some() && over.up.len() < QUORUM {
+    pub fn read(
+        &mut self,
+        call: &Call,
+        over: &Over,
+        found: Option<&Label>,
+        loses_disk: bool,
+    ) -> bool {
+        let key_state = self.key_state(&call.key);
+        if found.is_none() && key_state.value.is_some() && over.up.len() < QUORUM {
             self.reads_failed += 1;
             return false;
         }
-        let late = known
+        let late = key_state
             .unconfirmed
             .iter()
             .position(|other| Some(other) == found);
         if let Some(late) = late {
-            known.value = Some(known.unconfirmed.remove(late));
+            key_state.value = Some(key_state.unconfirmed.remove(late));
         }
-        if known.value.as_ref() == found {
+        if key_state.value.as_ref() == found {
             self.reads_ok += 1;
             return true;
         }
         self.wrong_reads.push(over.at);
-        let what = match found {
+        let result = match found {
             Some(_) => "returned a stale value for",
             None => "found nothing for",
         };
-        let advice = if loses {
+        let advice = if loses_disk {
             "a replica lost its disk. When you read, write the value back to the replicas that \
                  lack it"
         } else {
             "read at least two replicas and return the value with the highest version. Each \
                  write needs a higher version"
         };
-        self.blame(format!("read_quorum() {what} {}: {advice}.", call.key));
+        self.record_mistake(format!("read_quorum() {result} {}: {advice}.", call.key));
         true
     }
 

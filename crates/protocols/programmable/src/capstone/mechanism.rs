@@ -1,5 +1,5 @@
-//! The store at work: the client's requests, the version of every key on every replica, and the
-//! chaos monkey's next kill.
+//! The state that the store's diagram shows: the client's requests, the version of every key on
+//! every replica, and the chaos monkey's next crash.
 
 mod diagram;
 
@@ -53,11 +53,11 @@ pub(super) fn view(run: &Scene<Capstone>) -> (Topology, Mechanism) {
     let replica = |id: NodeId| Replica {
         name: name(id),
         versions: keys.iter().map(|key| version(run, id, key)).collect(),
-        value: key.map(|key| run.disk(id).get(key).map(|held| held.value.clone())),
+        value: key.map(|key| run.disk(id).get(key).map(|record| record.value.clone())),
         is_down: run.is_down(id),
         back_in: returns_at(run, id).map(|at| at.since(run.now())),
     };
-    let (monkey, next_kill) = monkey(run);
+    let (monkey, next_kill) = monkey_status(run);
     let store = Store {
         call: caption(run),
         replicas: MACHINES.map(replica),
@@ -100,7 +100,8 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
 
 /// The replica whose reply the client waits for, and the share of the timeout that is left.
 fn waiting(run: &Scene<Capstone>) -> Option<(NodeId, f32)> {
-    let ((replica, since), Node::Client(client)) = (run.system.asked?, run.node(CLIENT)) else {
+    let ((replica, since), Node::Client(client)) = (run.system.last_request?, run.node(CLIENT))
+    else {
         return None;
     };
     let left = 1.0 - share(run.now().since(since), run.config().timeout);
@@ -113,11 +114,13 @@ fn share(part: Span, whole: Span) -> f32 {
 
 /// A replica's version of a key, and whether no replica has a higher one.
 fn version(run: &Scene<Capstone>, id: NodeId, key: &Label) -> Option<(u64, bool)> {
-    let of = |id| run.disk(id).get(key).map(|held| held.version);
-    let own = of(id)?;
+    let version_on = |id| run.disk(id).get(key).map(|record| record.version);
+    let stored = version_on(id)?;
     Some((
-        own,
-        MACHINES.into_iter().all(|other| of(other) <= Some(own)),
+        stored,
+        MACHINES
+            .into_iter()
+            .all(|other| version_on(other) <= Some(stored)),
     ))
 }
 
@@ -129,20 +132,20 @@ fn keys(run: &Scene<Capstone>) -> Vec<Label> {
         .collect();
     let stored = MACHINES.iter().flat_map(|id| run.disk(*id).keys());
     let used = stored.chain(run.system.call.as_ref().map(|call| &call.key));
-    let mut own: Vec<Label> = used.filter(|key| !keys.contains(key)).cloned().collect();
-    own.sort();
-    own.dedup();
-    if run.system.call.is_none() && !own.is_empty() {
+    let mut custom: Vec<Label> = used.filter(|key| !keys.contains(key)).cloned().collect();
+    custom.sort();
+    custom.dedup();
+    if run.system.call.is_none() && !custom.is_empty() {
         keys.clear();
     }
-    keys.extend(own);
+    keys.extend(custom);
     keys
 }
 
 fn caption(run: &Scene<Capstone>) -> Caption {
     let (judge, Some(call)) = (&run.system.judge, &run.system.call) else {
-        let words = "The client has not written anything yet.";
-        return Caption::new(words.into(), words.into(), Tone::Ink);
+        let text = "The client has not written anything yet.";
+        return Caption::new(text.into(), text.into(), Tone::Ink);
     };
     let key = &call.key;
     let Some((value, _)) = &call.written else {
@@ -156,14 +159,14 @@ fn caption(run: &Scene<Capstone>) -> Caption {
         };
         return Caption::new(full.clone(), full, tone);
     };
-    let has_it = |id: &&NodeId| {
+    let has_value = |id: &&NodeId| {
         run.disk(**id)
             .get(key)
-            .is_some_and(|held| held.value == *value)
+            .is_some_and(|record| record.value == *value)
     };
     let copies = format!(
         "on {} of 3 replicas.",
-        MACHINES.iter().filter(has_it).count()
+        MACHINES.iter().filter(has_value).count()
     );
     let (verb, tone) = match judge.writes.last() {
         _ if !call.is_over => ("Writing", WRITE),
@@ -192,7 +195,7 @@ fn returns_at(run: &Scene<Capstone>, id: NodeId) -> Option<Time> {
 
 /// Describes the monkey's next action, and returns its victim with the remaining share of the
 /// countdown.
-fn monkey(run: &Scene<Capstone>) -> (String, Option<(NodeId, f32)>) {
+fn monkey_status(run: &Scene<Capstone>) -> (String, Option<(NodeId, f32)>) {
     let visit = run.system.monkey.killed.len();
     if run.system.monkey.is_off || visit >= VISITS_MAX as usize {
         return ("The chaos monkey is off.".into(), None);
@@ -210,10 +213,10 @@ fn monkey(run: &Scene<Capstone>) -> (String, Option<(NodeId, f32)>) {
         );
     };
     let left = at.since(run.now());
-    let words = format!(
+    let text = format!(
         "The chaos monkey crashes {} in {}.",
         name(victim),
         seconds(left)
     );
-    (words, Some((victim, share(left, run.config().period))))
+    (text, Some((victim, share(left, run.config().period))))
 }

@@ -1,4 +1,5 @@
-//! The results: how requests fared through the crashes, and how close the store came to losing data.
+//! The results view: the outcomes of requests during the crashes, and how close the store came to
+//! losing data.
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
@@ -13,9 +14,9 @@ use super::{Capstone, mechanism};
 use crate::detail::with_detail;
 
 /// The shortest and longest time window that the charts show, in seconds.
-const SHOWN: std::ops::RangeInclusive<f64> = 30.0..=120.0;
+const WINDOW_SECONDS: std::ops::RangeInclusive<f64> = 30.0..=120.0;
 /// The most crashes that are labelled on a chart. More labels would cover the lines.
-const NAMED_CRASHES: usize = 2;
+const LABELLED_CRASHES_MAX: usize = 2;
 /// How many of the client's latest log lines are shown.
 const LOG_ROWS: usize = 8;
 
@@ -45,47 +46,52 @@ pub(super) fn view(run: &Scene<Capstone>) -> View {
 fn headline(run: &Scene<Capstone>) -> Block {
     let judge = &run.system.judge;
     let ok = judge.writes_ok();
-    let all = judge.writes.len();
-    let died = match run.system.monkey.kills() {
+    let total = judge.writes.len();
+    let crashes = match run.system.monkey.kills() {
         0 => String::new(),
         1 => "\nwith 1 replica crash".to_owned(),
         many => format!("\nwith {many} replica crashes"),
     };
     let wrong = judge.wrong_reads.len() as u64;
-    if ok == all && wrong > 0 {
+    if ok == total && wrong > 0 {
         let reads = judge.reads_ok + judge.reads_failed + wrong;
         return figure(format!("{wrong} of {reads}"))
             .tone(Tone::Bad)
-            .and(format!("reads were wrong{died}"));
+            .and(format!("reads were wrong{crashes}"));
     }
-    let value = if ok == all {
+    let value = if ok == total {
         ok.to_string()
     } else {
-        format!("{ok} of {all}")
+        format!("{ok} of {total}")
     };
-    if judge.fault.is_some() && ok == all {
+    if judge.fault.is_some() && ok == total {
         figure(value)
             .and("writes succeeded,\n")
             .and("but the store has a bug")
             .strong()
             .tone(Tone::Bad)
     } else {
-        figure(value).and(format!("writes succeeded{died}"))
+        figure(value).and(format!("writes succeeded{crashes}"))
     }
 }
 
 fn stage(run: &Scene<Capstone>) -> Picture {
     let charts = with_detail(chart(outcomes(run)), chart(copies(run))).high(1.0);
-    let why = run.system.judge.fault.clone();
-    let why = why.map(|why| text(why).tone(Tone::Bad).size(TextSize::Small).optional());
-    Picture::new(column([charts].into_iter().chain(why)).gap(0.3))
+    let explanation = run.system.judge.fault.clone();
+    let explanation = explanation.map(|explanation| {
+        text(explanation)
+            .tone(Tone::Bad)
+            .size(TextSize::Small)
+            .optional()
+    });
+    Picture::new(column([charts].into_iter().chain(explanation)).gap(0.3))
 }
 
 fn outcomes(run: &Scene<Capstone>) -> Chart {
     let judge = &run.system.judge;
     let writes = |stored: bool| -> Vec<Time> {
-        let alike = judge.writes.iter().filter(|write| write.1 == stored);
-        alike.map(|write| write.0).collect()
+        let matching = judge.writes.iter().filter(|write| write.1 == stored);
+        matching.map(|write| write.0).collect()
     };
     let line = |label, tone, times: &[Time]| {
         let counts = [Time::ZERO].iter().chain(times).copied().zip(0..);
@@ -96,11 +102,11 @@ fn outcomes(run: &Scene<Capstone>) -> Chart {
     let empty = |note| {
         run.time_chart(
             Axis::new("Requests so far", note).whole().including(10.0),
-            SHOWN,
+            WINDOW_SECONDS,
         )
     };
     let empty = match run.system.monkey.kills() {
-        ..=NAMED_CRASHES => empty(""),
+        ..=LABELLED_CRASHES_MAX => empty(""),
         _ => empty("faults are shaded").unlabelled_shades(),
     };
     empty
@@ -112,7 +118,7 @@ fn outcomes(run: &Scene<Capstone>) -> Chart {
 fn copies(run: &Scene<Capstone>) -> Chart {
     let axis = Axis::new("Copies of the least replicated key", "").whole();
     let copies = run.system.copies.line(run.now());
-    run.time_chart(axis.between(0.0, MACHINES.len() as f64), SHOWN)
+    run.time_chart(axis.between(0.0, MACHINES.len() as f64), WINDOW_SECONDS)
         .unlabelled_shades()
         .line(Line::new("", Tone::Series(0), copies).steps().area())
         .level("Needed", QUORUM as f64)
@@ -128,12 +134,12 @@ fn values(run: &Scene<Capstone>) -> Panel {
     keys.sort();
     keys.dedup();
     let row = |key: &Label| {
-        let held = |id| {
+        let stored_value = |id| {
             run.disk(id)
                 .get(key)
                 .map_or("–".into(), ToString::to_string)
         };
-        let [a, b, c] = MACHINES.map(held).map(Label::from);
+        let [a, b, c] = MACHINES.map(stored_value).map(Label::from);
         [key.clone(), a, b, c]
     };
     let columns = [("key", false), ("A", false), ("B", false), ("C", false)];

@@ -159,8 +159,8 @@ impl Client {
                 self.down.push(node);
                 let alive = MACHINES.len() - self.down.len();
                 let name = name(node);
-                let all = MACHINES.len();
-                out.log(format!("⚠️ Marked {name} as DOWN. Alive: {alive}/{all}"));
+                let total = MACHINES.len();
+                out.log(format!("⚠️ Marked {name} as DOWN. Alive: {alive}/{total}"));
             }
         }
         self.ping_all(out);
@@ -264,7 +264,7 @@ impl Process for Node {
     fn on_message(&mut self, from: NodeId, message: Message, out: &mut Out) {
         let client = match self {
             Self::Client(client) => client,
-            Self::Store => return answer(from, message, out),
+            Self::Store => return handle_request(from, message, out),
         };
         match message {
             Message::Stored { stored, request } => client.on_reply(request, Reply::Stored(stored)),
@@ -298,7 +298,7 @@ impl Process for Node {
 }
 
 /// Handles a request at a replica.
-fn answer(from: NodeId, message: Message, out: &mut Out) {
+fn handle_request(from: NodeId, message: Message, out: &mut Out) {
     let reply = match message {
         Message::Put {
             key,
@@ -306,8 +306,8 @@ fn answer(from: NodeId, message: Message, out: &mut Out) {
             value,
             request,
         } => {
-            let held = out.disk().get(&key);
-            let stored = held.is_none_or(|held| held.version <= version);
+            let current = out.disk().get(&key);
+            let stored = current.is_none_or(|current| current.version <= version);
             if stored {
                 out.write_disk(|disk| disk.insert(key, Versioned { version, value }));
             }

@@ -52,13 +52,13 @@ pub const BUILTINS: &[Builtin] = &[
             let version = match &arguments[3] {
                 Datum::Int(version) if *version >= 0 => version,
                 other => {
-                    let what = other.describe();
+                    let actual = other.describe();
                     return Err(
-                        format!("a version must be a whole number from 0, not {what}").into(),
+                        format!("a version must be a whole number from 0, not {actual}").into(),
                     );
                 }
             };
-            let stored = ask(program, &format!("put {node} {version} {key} {value}"))?;
+            let stored = send_request(program, &format!("put {node} {version} {key} {value}"))?;
             Ok(stored.unwrap_or(Datum::Bool(false)))
         },
     },
@@ -69,7 +69,7 @@ pub const BUILTINS: &[Builtin] = &[
         call: |program, arguments| {
             let node = node_name(&arguments[0])?;
             let key = key_text(&arguments[1])?;
-            let held = ask(program, &format!("get {node} {key}"))?;
+            let held = send_request(program, &format!("get {node} {key}"))?;
             Ok(held.unwrap_or_else(|| Datum::Text(NO_ANSWER.into())))
         },
     },
@@ -148,20 +148,20 @@ fn call_read(program: &mut dyn Caller, read: &Function, key: &str) -> Result<(),
 }
 
 /// Sends a request through the client, and returns the response, or `None` on a timeout.
-fn ask(program: &mut dyn Caller, command: &str) -> Result<Option<Datum>, Refusal> {
-    let (last, most) = look(program, |lab| {
+fn send_request(program: &mut dyn Caller, command: &str) -> Result<Option<Datum>, Refusal> {
+    let (last, timeout) = look(program, |lab| {
         let last = client(lab).map_or(0, |client| client.request);
         (last, lab.values().span("timeout"))
     })?;
     program.command(command)?;
-    program.wait(most, &mut |lab| {
+    program.wait(timeout, &mut |lab| {
         let client = client(lab).filter(|client| client.request != last)?;
         Some(match client.reply.as_ref()? {
             Reply::Stored(stored) => Datum::Bool(*stored),
             Reply::Holds(None) => Datum::None,
-            Reply::Holds(Some(held)) => Datum::Record(vec![
-                ("value".into(), Datum::Text(held.value.to_string())),
-                ("version".into(), Datum::Int(held.version as i64)),
+            Reply::Holds(Some(record)) => Datum::Record(vec![
+                ("value".into(), Datum::Text(record.value.to_string())),
+                ("version".into(), Datum::Int(record.version as i64)),
             ]),
         })
     })
@@ -174,20 +174,20 @@ fn client(lab: &Lab) -> Option<&Client> {
     }
 }
 
-fn node_name(given: &Datum) -> Result<&str, Refusal> {
+fn node_name(argument: &Datum) -> Result<&str, Refusal> {
     let names = MACHINES.map(name);
-    match given {
+    match argument {
         Datum::Text(node) if names.contains(&node.as_str()) => Ok(node),
         other => {
             let names = listed(names, "or");
-            let what = other.describe();
-            Err(format!("the node must be {names}, not {what}").into())
+            let actual = other.describe();
+            Err(format!("the node must be {names}, not {actual}").into())
         }
     }
 }
 
-fn key_text(given: &Datum) -> Result<&str, Refusal> {
-    let key = text(given, "a key")?;
+fn key_text(argument: &Datum) -> Result<&str, Refusal> {
+    let key = text(argument, "a key")?;
     if key.contains(char::is_whitespace) {
         Err("a key must not contain spaces".into())
     } else {
@@ -196,17 +196,17 @@ fn key_text(given: &Datum) -> Result<&str, Refusal> {
 }
 
 /// Checks that a value is a string that can be embedded in a command.
-fn text<'a>(given: &'a Datum, whose: &str) -> Result<&'a str, Refusal> {
-    match given {
+fn text<'a>(argument: &'a Datum, description: &str) -> Result<&'a str, Refusal> {
+    match argument {
         Datum::Text(text)
             if text.trim() == text && (1..=CHARS_MAX).contains(&text.chars().count()) =>
         {
             Ok(text)
         }
         Datum::Text(_) => Err(format!(
-            "{whose} must have 1 to {CHARS_MAX} characters, with no space at either end"
+            "{description} must have 1 to {CHARS_MAX} characters, with no space at either end"
         )
         .into()),
-        other => Err(format!("{whose} must be a string, not {}", other.describe()).into()),
+        other => Err(format!("{description} must be a string, not {}", other.describe()).into()),
     }
 }

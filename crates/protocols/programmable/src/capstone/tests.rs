@@ -20,7 +20,7 @@ fn reason(commands: &str) -> (Lab, String) {
     (lab, reason)
 }
 
-const STORED: &str = "1s write 1 k old; 1s put A 1 k old; 2s put B 1 k old; 3s written";
+const SUCCESSFUL_WRITE: &str = "1s write 1 k old; 1s put A 1 k old; 2s put B 1 k old; 3s written";
 
 #[test]
 fn the_monkey_crashes_a_machine_every_ten_seconds_and_it_comes_back() {
@@ -38,7 +38,7 @@ fn the_monkey_crashes_a_machine_every_ten_seconds_and_it_comes_back() {
 #[test]
 fn disks_are_kept_unless_the_parameter_says_otherwise() {
     let keys = |set| {
-        let lab = play::<Capstone>(set, STORED, "100s", 1);
+        let lab = play::<Capstone>(set, SUCCESSFUL_WRITE, "100s", 1);
         numbers(&lab, ["node.A.keys", "node.B.keys"])
     };
     assert_eq!(keys("returns=disk"), [1.0, 1.0]);
@@ -46,9 +46,10 @@ fn disks_are_kept_unless_the_parameter_says_otherwise() {
 }
 
 #[test]
-fn an_old_value_breaks_the_store_and_the_verdict_on_its_operations() {
-    let again =
-        format!("{STORED}; 4s write 2 k new; 4s put A 2 k new; 5s put B 2 k new; 6s written");
+fn a_stale_read_fails_the_store_and_is_not_linearizable() {
+    let again = format!(
+        "{SUCCESSFUL_WRITE}; 4s write 2 k new; 4s put A 2 k new; 5s put B 2 k new; 6s written"
+    );
     for (found, expected) in [("found new", true), ("found old", false), ("found", false)] {
         let (lab, reason) = reason(&format!("{again}; 7s read k; 8s {found}"));
         let verdict = lab.judge(&lab.operations()).unwrap();
@@ -59,8 +60,9 @@ fn an_old_value_breaks_the_store_and_the_verdict_on_its_operations() {
 }
 
 #[test]
-fn a_write_that_failed_may_be_read_or_not_but_not_both_ways() {
-    let halfway = format!("{STORED}; 4s write 2 k new; 4s unwritten; 5s read k; 5s found new");
+fn a_failed_write_cannot_be_undone_once_it_has_been_read() {
+    let halfway =
+        format!("{SUCCESSFUL_WRITE}; 4s write 2 k new; 4s unwritten; 5s read k; 5s found new");
     for (found, expected) in [("found new", 0.0), ("found old", 1.0)] {
         let (lab, _) = reason(&format!("{halfway}; 7s read k; 8s {found}"));
         let fits = lab.judge(&lab.operations()) == Some(Verdict::Linearizable);
@@ -70,7 +72,7 @@ fn a_write_that_failed_may_be_read_or_not_but_not_both_ways() {
 }
 
 #[test]
-fn a_write_is_judged_by_its_copies_and_by_who_was_up() {
+fn a_write_is_checked_against_its_copies_and_the_replicas_that_were_up() {
     let (_, verdict) = reason("1s write 1 k v; 1s put A 1 k v; 2s written");
     assert!(verdict.contains("only one replica has it"), "{verdict}");
     let (lab, gave_up) = reason("500ms crash A; 1s write 1 k v; 3s unwritten");
@@ -86,7 +88,7 @@ fn a_read_that_a_short_partition_cuts_off_has_failed_but_is_not_wrong() {
     let read = "4100ms read k; 4200ms get A k; 4400ms get B k; 4600ms get C k; 4800ms found";
     let cut = "4050ms partition A,B; 4900ms heal";
     for (faults, expected) in [(cut, [1.0, 0.0]), ("4s heal", [0.0, 1.0])] {
-        let (lab, _) = reason(&format!("{STORED}; {faults}; {read}"));
+        let (lab, _) = reason(&format!("{SUCCESSFUL_WRITE}; {faults}; {read}"));
         assert_eq!(numbers(&lab, ["reads_failed", "reads_wrong"]), expected);
     }
 }
@@ -99,7 +101,7 @@ fn a_machine_keeps_the_higher_version() {
 
 #[test]
 fn the_hand_outs_programs_show_the_monkey_and_the_client() {
-    let commands = format!("{STORED}; 4s monkey off");
+    let commands = format!("{SUCCESSFUL_WRITE}; 4s monkey off");
     let lab = play::<Capstone>("", &commands, "12s", 1);
     let screen = |lab: &Lab, program: &str| {
         let line = CommandLine {
@@ -130,7 +132,7 @@ fn the_hand_outs_programs_show_the_monkey_and_the_client() {
 
 #[test]
 fn the_mechanism_distinguishes_stale_versions_from_the_latest() {
-    let commands = format!("{STORED}; 4s write 2 k new; 4s put A 2 k new");
+    let commands = format!("{SUCCESSFUL_WRITE}; 4s write 2 k new; 4s put A 2 k new");
     let view = play::<Capstone>("", &commands, "4500ms", 1).view();
     let tinted: Vec<_> = view.cluster.nodes.iter().map(|node| node.filled).collect();
     assert_eq!(tinted, [false, true, false, false]);
@@ -166,9 +168,9 @@ fn a_crash_that_lies_beyond_the_run_is_not_announced() {
 }
 
 #[test]
-fn the_charts_and_the_story_show_a_lost_copy_and_its_repair() {
+fn the_charts_and_the_events_show_a_lost_copy_and_its_repair() {
     let repair = "4s restart A --empty; 5s read k; 6s put A 1 k old; 7s found; 8s monkey off";
-    let (lab, _) = reason(&format!("{STORED}; {repair}"));
+    let (lab, _) = reason(&format!("{SUCCESSFUL_WRITE}; {repair}"));
     let view = lab.view();
     let charts = view.stage.charts();
     assert_eq!(

@@ -113,9 +113,12 @@ impl Tally {
 
     /// Whether this many databases each hold all of a user's acknowledged updates.
     pub fn is_held(&self, user: User, copies: usize) -> bool {
-        self.acknowledged
-            .get(&user)
-            .is_none_or(|all| self.parts(user).filter(|(_, count)| count >= all).count() >= copies)
+        self.acknowledged.get(&user).is_none_or(|acknowledged| {
+            self.parts(user)
+                .filter(|(_, count)| count >= acknowledged)
+                .count()
+                >= copies
+        })
     }
 
     pub fn complete_percent(&self) -> f64 {
@@ -126,7 +129,7 @@ impl Tally {
 }
 
 impl Attempt {
-    /// Its rate in words, or the range of its rates, as in "5 to 20".
+    /// Formats its rate, or the range of its rates, as in "5 to 20".
     pub fn rates(&self) -> String {
         let [lowest, highest] = [self.lowest_rate, self.highest_rate]
             .map(|rate| faultline_runtime::text::grouped(rate as u64));
@@ -155,9 +158,9 @@ impl Attempt {
     /// The percentages of the attempt that a machine spent working, saving and waiting.
     pub fn spent_percent(&self, id: NodeId, now: Time) -> [f64; 3] {
         let lasted = self.lasted(now).as_secs_f64().max(0.001);
-        [0, 1, 2].map(|place| {
+        [0, 1, 2].map(|index| {
             let incarnations = self.spent.iter().filter(|((node, _), _)| *node == id);
-            incarnations.fold(0.0, |sum, (_, spent)| sum + spent[place].as_secs_f64()) * 100.0
+            incarnations.fold(0.0, |sum, (_, spent)| sum + spent[index].as_secs_f64()) * 100.0
                 / lasted
         })
     }
@@ -176,7 +179,7 @@ impl Attempt {
     /// Requests sent and answered since it began.
     pub fn requests(&self, world: &World<Node>) -> [u64; 2] {
         let counters = ["requests_sent", "requests_ok"].map(|name| world.counter(name));
-        [0, 1].map(|place| counters[place] - self.before[place])
+        [0, 1].map(|index| counters[index] - self.before[index])
     }
 
     pub fn lasted(&self, now: Time) -> Span {
@@ -195,15 +198,15 @@ pub fn limit(kind: Kind) -> f64 {
 impl DataCenter {
     /// The share of the latest attempt's requests that a machine had to handle, from 0 to 1.
     pub(super) fn share(&self, id: NodeId) -> f64 {
-        let mut own = 0;
-        let mut all = 0;
+        let mut handled = 0;
+        let mut total = 0;
         for ((worker, _), count) in self.tally.received.iter() {
-            all += count;
-            if *worker == id || self.machine(*worker).behind.contains(&id) {
-                own += count;
+            total += count;
+            if *worker == id || self.machine(*worker).backends.contains(&id) {
+                handled += count;
             }
         }
-        f64::from(own) / f64::from(all.max(1))
+        f64::from(handled) / f64::from(total.max(1))
     }
 
     /// The machine with the highest load at this rate, and that load as a multiple of its capacity.
@@ -213,7 +216,7 @@ impl DataCenter {
         machines.map(load).max_by(|a, b| a.1.total_cmp(&b.1))
     }
 
-    /// Judges the latest attempt, which has just run to its end.
+    /// The outcome of the latest attempt, which has just run to its end.
     pub(super) fn outcome(&self, attempt: &Attempt, world: &World<Node>) -> Outcome {
         let [sent, ok] = attempt.requests(world);
         let answered = ok as f64 / sent.max(1) as f64;

@@ -11,10 +11,10 @@ use super::program::Kind;
 use super::{Attempt, DataCenter};
 
 /// The least and the most time that the chart of queues shows, in seconds.
-const SHOWN: (f64, f64) = (2.0, 45.0);
+const WINDOW_SECONDS: (f64, f64) = (2.0, 45.0);
 
-/// A bar for each machine, or for the `most` busiest, divided by what it spent its time on.
-pub fn utilisation(run: &Scene<DataCenter>, attempt: Option<&Attempt>, most: usize) -> Chart {
+/// A bar for each machine, or for the `max_bars` busiest, divided by what it spent its time on.
+pub fn utilisation(run: &Scene<DataCenter>, attempt: Option<&Attempt>, max_bars: usize) -> Chart {
     let [mut workers, mut databases] = [Kind::Worker, Kind::Database].map(|kind| {
         let busy = |id| {
             (
@@ -24,28 +24,31 @@ pub fn utilisation(run: &Scene<DataCenter>, attempt: Option<&Attempt>, most: usi
         };
         run.system.all(kind).map(busy).collect::<Vec<_>>()
     });
-    let all = workers.len() + databases.len();
+    let total = workers.len() + databases.len();
     keep_busiest(
         &mut databases,
-        most.saturating_sub(workers.len()).max(most / 4).max(1),
+        max_bars
+            .saturating_sub(workers.len())
+            .max(max_bars / 4)
+            .max(1),
     );
-    keep_busiest(&mut workers, most - databases.len());
-    let shown = [workers, databases].concat();
+    keep_busiest(&mut workers, max_bars - databases.len());
+    let machines = [workers, databases].concat();
 
-    let busiest = shown
+    let busiest = machines
         .iter()
         .filter(|(_, busy)| *busy > 0.0)
         .max_by(|a, b| a.1.total_cmp(&b.1));
     let caption = busiest.map(|(id, busy)| format!("highest: {}, {busy:.0}%", run.name(*id)));
-    let label = match shown.len() {
-        count if count < all => format!("Time busy ({count} of {all} machines)"),
+    let label = match machines.len() {
+        count if count < total => format!("Time busy ({count} of {total} machines)"),
         _ => "Share of the time spent busy".into(),
     };
     let empty = Chart::new(
         Axis::new(&label, "%").between(0.0, 100.0),
         Axis::new("Utilisation", &caption.unwrap_or_default()),
     );
-    shown
+    machines
         .iter()
         .fold(empty.placeholder("No work done yet"), |chart, (id, _)| {
             let spent = attempt.map_or([0.0; 3], |attempt| attempt.spent_percent(*id, run.now()));
@@ -63,7 +66,7 @@ fn keep_busiest(machines: &mut Vec<(NodeId, f64)>, count: usize) {
 
 fn stacked(spent: [f64; 3], stuck: f64) -> Vec<Stretch> {
     let mut busy: f64 = 0.0;
-    let styles = Does::ALL.map(|does| (does.word(), does.tone()));
+    let styles = Does::ALL.map(|activity| (activity.word(), activity.tone()));
     let parts = styles
         .into_iter()
         .zip(spent)
@@ -83,8 +86,8 @@ pub fn queues(run: &Scene<DataCenter>) -> Chart {
     let until = attempt
         .and_then(|attempt| attempt.ended)
         .unwrap_or(run.now());
-    let end = until.as_secs_f64().max(SHOWN.0);
-    let time = Axis::time((end - SHOWN.1).max(0.0), end);
+    let end = until.as_secs_f64().max(WINDOW_SECONDS.0);
+    let time = Axis::time((end - WINDOW_SECONDS.1).max(0.0), end);
     let lengths = run.system.progress.queues(until);
     run.mark_faults(Chart::new(
         time,
@@ -96,9 +99,9 @@ pub fn queues(run: &Scene<DataCenter>) -> Chart {
 
 /// The traffic of each trial, and whether the design survived it.
 pub fn search(system: &DataCenter) -> Chart {
-    let trials = |wanted: fn(&Attempt) -> bool| -> Vec<(f64, f64)> {
+    let trials = |predicate: fn(&Attempt) -> bool| -> Vec<(f64, f64)> {
         let numbered = (1..).map(f64::from).zip(&system.attempts);
-        let chosen = numbered.filter(|(_, attempt)| wanted(attempt));
+        let chosen = numbered.filter(|(_, attempt)| predicate(attempt));
         chosen
             .map(|(number, attempt)| (number, attempt.rate))
             .collect()

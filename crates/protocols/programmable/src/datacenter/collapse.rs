@@ -8,7 +8,7 @@ use super::process::{Node, USERS};
 
 /// The metrics that judge the design, or say how it failed. The others measure only the requests
 /// before the failure.
-const VERDICTS: &[&str] = &[
+const VERDICT_METRICS: &[&str] = &[
     "max_rate",
     "cost_usd",
     "requests_per_dollar",
@@ -18,8 +18,8 @@ const VERDICTS: &[&str] = &[
 ];
 /// A site has stopped answering once it has been silent for this long, and has ignored this many
 /// requests. Either alone happens in a working site, at a very low or a very high rate.
-const SILENCE: Span = Span::from_secs(2);
-const IGNORED: u64 = 5;
+const SILENCE_MIN: Span = Span::from_secs(2);
+const UNANSWERED_MIN: u64 = 5;
 
 /// Records the time of the latest response.
 pub fn observe(system: &mut DataCenter, world: &World<Node>) {
@@ -40,16 +40,18 @@ pub fn early_end(run: &Scene<DataCenter>) -> Option<EarlyEnd> {
     let attempt = run.system.attempts.last()?;
     let (at, cause) = match (&attempt.overflow, attempt.last_answer) {
         (Some(_), _) => (attempt.ended?, super::failure(run, attempt)?),
-        (None, (at, _)) if attempt.ended.unwrap_or(run.now()).since(at) < SILENCE => return None,
+        (None, (at, _)) if attempt.ended.unwrap_or(run.now()).since(at) < SILENCE_MIN => {
+            return None;
+        }
         (None, (at, _)) if attempt.ended.is_none() && !has_traffic(run) => {
             (at, "the users' laptop stopped sending requests".to_owned())
         }
-        (None, (at, sent)) if attempt.requests(run)[0] >= sent + IGNORED => {
+        (None, (at, sent)) if attempt.requests(run)[0] >= sent + UNANSWERED_MIN => {
             (at, "the site stopped answering".to_owned())
         }
         (None, _) => return None,
     };
-    Some(EarlyEnd::new(at, cause).sparing(VERDICTS))
+    Some(EarlyEnd::new(at, cause).sparing(VERDICT_METRICS))
 }
 
 fn has_traffic(world: &World<Node>) -> bool {

@@ -26,8 +26,8 @@ pub fn schedule(settings: &Settings) -> Vec<(Span, String)> {
     for round in 1..=ROUNDS_MAX as u64 {
         if every * (round + 1) <= settings.lasts {
             commands.push((every * round, "outage".to_owned()));
-            let over = every * round + settings.back_after;
-            commands.push((over, format!("recover {round}")));
+            let recovery = every * round + settings.back_after;
+            commands.push((recovery, format!("recover {round}")));
         }
     }
     commands.sort_by_key(|(after, _)| *after);
@@ -41,7 +41,7 @@ fn groups(system: &DataCenter) -> [Vec<NodeId>; ROUNDS] {
     for database in system.all(Kind::Database) {
         let pairs = system
             .all(Kind::Worker)
-            .map(|id| &system.machine(id).behind);
+            .map(|id| &system.machine(id).backends);
         let replicas: Vec<_> = pairs.filter(|pair| pair.contains(&database)).collect();
         let is_free = |group: &Vec<NodeId>| {
             let mut others = replicas.iter().copied().flatten();

@@ -46,7 +46,7 @@ pub fn configure(run: &mut Scene<DataCenter>, node: NodeId) {
     run.world.disk_mut(node).expects_faults = run.system.expects_faults;
     run.world.command(node, Order::Become(machine.role()));
     if !machine.routes.is_empty() {
-        let order = run.system.routing(node, machine.routes.clone());
-        run.world.command(node, order);
+        let command = run.system.routing(node, machine.routes.clone());
+        run.world.command(node, command);
     }
 }

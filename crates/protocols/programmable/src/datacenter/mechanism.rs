@@ -1,5 +1,5 @@
-//! The data centre at work: requests pass a load balancer, queue at a worker, and are saved over
-//! one of a database's two connections.
+//! The state that the data centre's diagram shows: requests pass a load balancer, queue at a
+//! worker, and are saved over one of a database's two connections.
 
 mod diagram;
 mod layout;
@@ -22,9 +22,9 @@ use crate::caption::Caption;
 const AFTERGLOW: Span = Span::from_millis(30);
 
 /// The most machines for which health checks are drawn. With more, they would bury everything else.
-const CHECKED_MAX: usize = 10;
-const CHECK: &str = "Health check";
-const HEALTHY: &str = "Healthy";
+const HEALTH_CHECK_MACHINES_MAX: usize = 10;
+const CHECK_LABEL: &str = "Health check";
+const HEALTHY_LABEL: &str = "Healthy";
 
 /// Everything that is drawn. Nodes are identified by their index in the cluster.
 struct Site {
@@ -42,7 +42,7 @@ struct Site {
 struct Worker {
     node: usize,
     name: Label,
-    does: Does,
+    activity: Does,
     user: Option<User>,
     has_overflowed: bool,
     /// How recently it was sent a request, from 1 down to 0.
@@ -89,14 +89,14 @@ pub(super) fn view(run: &Scene<DataCenter>) -> (Topology, Mechanism) {
         .nodes(|id| Some(node(run, id, machine(id).map(|machine| machine.kind))))
         .messages(style)
         .links(|from, to| match machine(from) {
-            Some(machine) => machine.behind.contains(&to),
+            Some(machine) => machine.backends.contains(&to),
             None => site.entry == Some(to.index()),
         })
         .build();
     if !shows_health_checks(run) {
         cluster
             .messages
-            .retain(|message| !matches!(&*message.name, CHECK | HEALTHY));
+            .retain(|message| !matches!(&*message.name, CHECK_LABEL | HEALTHY_LABEL));
     }
     (cluster, Mechanism::new(site))
 }
@@ -119,7 +119,7 @@ fn state(run: &Scene<DataCenter>, id: NodeId) -> Option<&Node> {
 }
 
 fn shows_health_checks(run: &Scene<DataCenter>) -> bool {
-    overflow(run).is_none() && run.system.machines.len() <= CHECKED_MAX
+    overflow(run).is_none() && run.system.machines.len() <= HEALTH_CHECK_MACHINES_MAX
 }
 
 pub(super) fn interest(run: &Scene<DataCenter>, message: &Message) -> Interest {
@@ -151,28 +151,28 @@ fn node(run: &Scene<DataCenter>, id: NodeId, kind: Option<Kind>) -> TopologyNode
 }
 
 fn worker(run: &Scene<DataCenter>, id: NodeId) -> Worker {
-    let mut shown = Worker {
+    let mut view = Worker {
         node: id.index(),
         name: run.name(id),
-        does: Does::Nothing,
+        activity: Does::Nothing,
         user: None,
         has_overflowed: false,
         glow: 0.0,
     };
     let Some(Node::Worker(worker)) = state(run, id) else {
-        return shown;
+        return view;
     };
     let current = worker.current.as_ref().map(|current| &current.request);
-    shown.does = Does::of(nodes(run), id, run.now(), &|id| run.is_down(id));
-    shown.user = current.map(|request| request.user);
-    shown.has_overflowed = worker.overflowed.is_some();
+    view.activity = Does::of(nodes(run), id, run.now(), &|id| run.is_down(id));
+    view.user = current.map(|request| request.user);
+    view.has_overflowed = worker.overflowed.is_some();
     if let (Node::Users(users), Some(newest)) = (run.node(USERS), worker.waiting.back().or(current))
         && let Some((_, sent)) = users.open.get(&newest.number)
     {
         let age = run.now().since(*sent).as_secs_f64() / AFTERGLOW.as_secs_f64();
-        shown.glow = (1.0 - age as f32).max(0.0);
+        view.glow = (1.0 - age as f32).max(0.0);
     }
-    shown
+    view
 }
 
 fn database(run: &Scene<DataCenter>, id: NodeId) -> Database {
@@ -188,12 +188,12 @@ fn database(run: &Scene<DataCenter>, id: NodeId) -> Database {
             .next()?;
         Some((job.about.0.index(), progress as f32))
     };
-    let line = station.into_iter().flat_map(|station| station.line());
+    let queue = station.into_iter().flat_map(|station| station.line());
     Database {
         node: id.index(),
         name: run.name(id),
         connections: std::array::from_fn(connection),
-        waiting: line.map(|job| job.about.0.index()).collect(),
+        waiting: queue.map(|job| job.about.0.index()).collect(),
     }
 }
 
@@ -211,15 +211,15 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
         Message::Saved { .. } => MessageStyle::reply("Saved").tone(saves),
         Message::Overflow { .. } => MessageStyle::reply("Overflow").tone(Tone::Bad),
         Message::Halt => MessageStyle::request("Stop").tone(Tone::Muted),
-        Message::Check => MessageStyle::request(CHECK).tone(Tone::Muted),
-        Message::Alive => MessageStyle::reply(HEALTHY).tone(Tone::Muted),
+        Message::Check => MessageStyle::request(CHECK_LABEL).tone(Tone::Muted),
+        Message::Alive => MessageStyle::reply(HEALTHY_LABEL).tone(Tone::Muted),
     }
 }
 
 fn caption(run: &Scene<DataCenter>) -> Caption {
     let Some(attempt) = run.system.attempts.last() else {
-        let words = "No simulation has started yet.";
-        return Caption::new(words.into(), words.into(), Tone::Ink);
+        let text = "No simulation has started yet.";
+        return Caption::new(text.into(), text.into(), Tone::Ink);
     };
     if let Some(Overflow { worker, user, .. }) = &attempt.overflow {
         let short = format!("{}'s queue overflowed", run.name(*worker));
@@ -248,15 +248,18 @@ impl Site {
 
     fn sentences(&self) -> Vec<String> {
         let mut sentences = vec![self.caption.full.clone()];
-        for does in Does::ALL {
-            let busy = self.workers.iter().filter(|worker| worker.does == does);
+        for activity in Does::ALL {
+            let busy = self
+                .workers
+                .iter()
+                .filter(|worker| worker.activity == activity);
             let names: Vec<_> = busy.map(|worker| &worker.name).collect();
             let verb = match names.len() {
                 0 => continue,
                 1 => "is",
                 _ => "are",
             };
-            let doing = match does {
+            let doing = match activity {
                 Does::Waits => "waiting for a database",
                 Does::Saves => "saving an update",
                 _ => "handling a request",

@@ -13,17 +13,17 @@ use super::{Attempt, DataCenter, charts, complete_percent, failure, latest, mech
 use crate::detail::with_detail;
 
 /// The numbers of bars to try. The largest that fits is used.
-const BARS: [usize; 3] = [12, 6, 2];
+const BAR_COUNTS: [usize; 3] = [12, 6, 2];
 /// How many databases show their part of a profile, and how many of its comments.
-const PARTS: usize = 6;
-const COMMENTS: usize = 3;
+const DATABASES_MAX: usize = 6;
+const COMMENTS_MAX: usize = 3;
 
 pub fn view(run: &Scene<DataCenter>) -> View {
-    let moment = Moment::of(run);
+    let results = Results::of(run);
     let (cluster, mechanism) = mechanism::view(run);
     View {
-        headline: moment.headline(),
-        stage: moment.stage(),
+        headline: results.headline(),
+        stage: results.stage(),
         cluster,
         mechanism,
         ..View::default()
@@ -31,12 +31,12 @@ pub fn view(run: &Scene<DataCenter>) -> View {
 }
 
 /// A run, and the simulation that its results are about.
-struct Moment<'a> {
+struct Results<'a> {
     run: &'a Scene<DataCenter>,
     attempt: Option<&'a Attempt>,
 }
 
-impl<'a> Moment<'a> {
+impl<'a> Results<'a> {
     /// Picks the latest simulation or, once that has ended, the failed one with the lowest rate.
     fn of(run: &'a Scene<DataCenter>) -> Self {
         let attempts = &run.system.attempts;
@@ -44,10 +44,10 @@ impl<'a> Moment<'a> {
         let failed = attempts
             .iter()
             .filter(|attempt| attempt.ended.is_some() && !attempt.survived());
-        let least = failed.min_by(|a, b| a.rate.total_cmp(&b.rate));
+        let lowest_failed = failed.min_by(|a, b| a.rate.total_cmp(&b.rate));
         let is_over = last.and_then(|attempt| attempt.ended) < Some(run.now());
         let attempt = match last {
-            Some(last) if last.ended.is_some() && is_over => least.or(Some(last)),
+            Some(last) if last.ended.is_some() && is_over => lowest_failed.or(Some(last)),
             last => last,
         };
         Self { run, attempt }
@@ -70,26 +70,26 @@ impl<'a> Moment<'a> {
         let rate = attempt.rates();
         let failure = failure(self.run, attempt);
         if system.attempts.len() == 1 {
-            let words = figure(rate).and("requests/s");
+            let headline = figure(rate).and("requests/s");
             return match (failure, attempt.ended) {
-                (Some(why), _) => words.and(":\n").and(why).strong().tone(Tone::Bad),
-                (None, Some(_)) if ok == sent => words.and(format!(":\nall {ok} were answered")),
-                (None, Some(_)) => words.and(format!(":\n{ok} of {sent} were answered")),
-                (None, None) => words.and(format!(",\n{} answered so far", grouped(ok))),
+                (Some(reason), _) => headline.and(":\n").and(reason).strong().tone(Tone::Bad),
+                (None, Some(_)) if ok == sent => headline.and(format!(":\nall {ok} were answered")),
+                (None, Some(_)) => headline.and(format!(":\n{ok} of {sent} were answered")),
+                (None, None) => headline.and(format!(",\n{} answered so far", grouped(ok))),
             };
         }
         let sustained = grouped(system.rate_survived() as u64);
-        let words = figure(sustained).and(match attempt.ended {
+        let headline = figure(sustained).and(match attempt.ended {
             Some(_) => "requests/s sustained.\n",
             None => "requests/s sustained so far.\n",
         });
         match failure {
-            Some(why) => words
+            Some(reason) => headline
                 .and(format!("At {rate}, "))
-                .and(why)
+                .and(reason)
                 .strong()
                 .tone(Tone::Bad),
-            None => words.and(format!("Latest trial: {rate} requests/s.")),
+            None => headline.and(format!("Latest trial: {rate} requests/s.")),
         }
     }
 
@@ -154,7 +154,8 @@ impl<'a> Moment<'a> {
     /// compared with, so it comes first only if it explains why a single simulation failed.
     fn charts(&self) -> Block {
         let system = &self.run.system;
-        let bars = BARS.map(|most| chart(charts::utilisation(self.run, self.attempt, most)));
+        let bars =
+            BAR_COUNTS.map(|max_bars| chart(charts::utilisation(self.run, self.attempt, max_bars)));
         let bars = either(bars).high(1.0).wide(1.0);
         match (system.attempts.len(), system.all(Kind::Worker).count()) {
             (1, 1)
@@ -218,11 +219,11 @@ impl<'a> Moment<'a> {
     fn profile(&self, user: User, in_full: bool) -> Block {
         let run = self.run;
         let mut databases: Vec<_> = run.system.all(Kind::Database).collect();
-        if databases.len() > PARTS {
+        if databases.len() > DATABASES_MAX {
             databases.retain(|id| run.disk(*id).profiles.contains_key(&user));
         }
-        let rows = databases.iter().take(PARTS).map(|id| {
-            let held = match run.disk(*id).profiles.get(&user) {
+        let rows = databases.iter().take(DATABASES_MAX).map(|id| {
+            let contents = match run.disk(*id).profiles.get(&user) {
                 None => text(format!("no data for {user}")).quiet(),
                 Some(profile) if in_full => {
                     let (fields, comments) = profile.shown();
@@ -231,8 +232,8 @@ impl<'a> Moment<'a> {
                         .map(|(name, value)| format!("{name}: {value}"));
                     let comments = comments
                         .iter()
-                        .take(COMMENTS)
-                        .map(|words| format!("“{words}”"));
+                        .take(COMMENTS_MAX)
+                        .map(|comment| format!("“{comment}”"));
                     text(fields.chain(comments).collect::<Vec<_>>().join(", "))
                         .outlined(Does::Saves.tone())
                 }
@@ -240,12 +241,12 @@ impl<'a> Moment<'a> {
             };
             [
                 text(run.name(*id)).strong().node(run.name(*id)),
-                held.wide(1.0).high(1.0),
+                contents.wide(1.0).high(1.0),
             ]
         });
         let heading = text(format!("What each database holds about {user}")).strong();
-        let more = (databases.len() > PARTS)
-            .then(|| text(format!("and {} more", databases.len() - PARTS)).quiet());
+        let more = (databases.len() > DATABASES_MAX)
+            .then(|| text(format!("and {} more", databases.len() - DATABASES_MAX)).quiet());
         let all = [heading, grid(rows).gap(0.4).high(databases.len() as f32)]
             .into_iter()
             .chain(more);

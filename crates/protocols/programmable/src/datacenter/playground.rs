@@ -4,23 +4,23 @@ use faultline_runtime::{Playground, Scenario};
 
 use crate::program;
 
-/// Enough requests that, at the playground's speed, nobody will watch a simulation to its end.
-const LONG: (&str, &str) = ("requests", "5000");
+/// Enough requests that, at the playground's speed, a simulation outlasts any viewer.
+const MANY_REQUESTS: (&str, &str) = ("requests", "5000");
 
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
-            params: &[("rate", "45"), LONG],
+            params: &[("rate", "45"), MANY_REQUESTS],
             code: program::BALANCED,
             ..Scenario::titled("Four workers behind a load balancer")
         },
         Scenario {
-            params: &[("rate", "90"), LONG],
+            params: &[("rate", "90"), MANY_REQUESTS],
             code: program::BOTTLENECK,
             ..Scenario::titled("The database is the bottleneck")
         },
         Scenario {
-            params: &[("rate", "50"), LONG],
+            params: &[("rate", "50"), MANY_REQUESTS],
             code: program::HOT_KEY,
             ..Scenario::titled("Sharding with a hot key")
         },

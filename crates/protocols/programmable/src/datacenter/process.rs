@@ -16,7 +16,7 @@ pub const USERS: NodeId = NodeId(0);
 /// The capacity of a worker's queue. One more request overflows it.
 pub const QUEUE_MAX: usize = 10;
 /// The times to dequeue a request (if others are still waiting), to handle it and to save it.
-const DEQUEUE: Span = Span::from_millis(2);
+const DEQUEUE_TIME: Span = Span::from_millis(2);
 pub const HANDLE: Span = Span::from_millis(10);
 pub const SAVE: Span = Span::from_millis(30);
 /// The number of updates that a database can save at once.
@@ -26,11 +26,11 @@ pub const CONNECTIONS: u32 = 2;
 const CHECK_EVERY: Span = Span::from_millis(200);
 pub const SAVE_MAX: Span = Span::from_millis(400);
 /// How much longer a worker waits for the second replica once the first has saved.
-const REPLICA_MAX: Span = Span::from_millis(60);
+const REPLICA_TIMEOUT: Span = Span::from_millis(60);
 /// How often a worker retransmits an unacknowledged save.
 const RESEND_EVERY: Span = Span::from_millis(50);
 /// How many saves a database remembers in order to recognise retransmissions.
-const RECENT_MAX: usize = 256;
+const RECENT_SAVES_MAX: usize = 256;
 /// The `rate` that asks for a capacity search.
 pub const RATE_MAX: f64 = 10_000.0;
 
@@ -279,11 +279,10 @@ struct Traffic {
     entry: NodeId,
     rate: f64,
     began: Time,
-    /// How many requests there were before this simulation, and in it.
+    /// How many requests earlier simulations generated (`before`), and how many this one has.
     before: u32,
-    made: u32,
-    /// The last request has been sent.
-    is_sent: bool,
+    generated: u32,
+    has_sent_all: bool,
     is_halted: bool,
     random: Stream,
 }
@@ -298,26 +297,26 @@ impl Users {
         let before = self
             .traffic
             .as_ref()
-            .map_or(0, |traffic| traffic.before + traffic.made);
+            .map_or(0, |traffic| traffic.before + traffic.generated);
         self.open = LiteMap::new();
         self.traffic = Some(Traffic {
             entry,
             rate,
             began: out.now(),
             before,
-            made: 0,
-            is_sent: false,
+            generated: 0,
+            has_sent_all: false,
             is_halted: false,
             // Every simulation of a run has the same requests; only the gaps between them differ.
             random: out.stream(Purpose::Workload, 0),
         });
         out.log(Line::Began(rate));
-        self.wait(out);
+        self.schedule_next(out);
     }
 
     /// Sets the timer for the next request: 1 to 100 ms at 20 requests/s, and in proportion at
     /// other rates.
-    fn wait(&mut self, out: &mut Out) {
+    fn schedule_next(&mut self, out: &mut Out) {
         let Some(traffic) = &mut self.traffic else {
             return;
         };
@@ -325,7 +324,7 @@ impl Users {
         let exact = Span::from_nanos((millis * 1e6) as u64);
         let gap = if out.config().has_crashes() {
             exact.min((traffic.began + out.config().lasts).since(out.now()))
-        } else if traffic.rate > WHOLE_MILLIS_MAX {
+        } else if traffic.rate > WHOLE_MILLIS_RATE_MAX {
             exact
         } else {
             Span::from_millis((millis as u64).max(1))
@@ -340,26 +339,27 @@ impl Users {
                 .is_some_and(|timer| out.cancel_timer(timer))
         {
             traffic.rate = rate;
-            self.wait(out);
+            self.schedule_next(out);
         }
     }
 
     fn next(&mut self, out: &mut Out) {
         let traffic = self.traffic.as_mut();
-        let Some(traffic) = traffic.filter(|traffic| !traffic.is_sent && !traffic.is_halted) else {
+        let Some(traffic) = traffic.filter(|traffic| !traffic.has_sent_all && !traffic.is_halted)
+        else {
             return;
         };
         let settings = out.config();
         if settings.has_crashes() && out.now() >= traffic.began + settings.lasts {
-            traffic.is_sent = true;
+            traffic.has_sent_all = true;
             return self.complete(out);
         }
-        traffic.made += 1;
-        traffic.is_sent = !settings.has_crashes() && traffic.made == settings.requests;
+        traffic.generated += 1;
+        traffic.has_sent_all = !settings.has_crashes() && traffic.generated == settings.requests;
         let request = Request {
-            number: traffic.before + traffic.made,
-            place: traffic.made,
-            user: User::draw(traffic.made, settings.busiest, &mut traffic.random),
+            number: traffic.before + traffic.generated,
+            place: traffic.generated,
+            user: User::draw(traffic.generated, settings.busiest, &mut traffic.random),
             update: Update::draw(&mut traffic.random),
         };
         let number = request.number;
@@ -367,8 +367,8 @@ impl Users {
         self.open.insert(number, (request.user, out.now()));
         out.send(traffic.entry, Message::Request { request });
         out.set_timer(Timer::Unanswered { number }, out.config().patience);
-        if !traffic.is_sent {
-            self.wait(out);
+        if !traffic.has_sent_all {
+            self.schedule_next(out);
         }
     }
 
@@ -389,7 +389,7 @@ impl Users {
 
     fn complete(&self, out: &mut Out) {
         if let Some(traffic) = &self.traffic
-            && traffic.is_sent
+            && traffic.has_sent_all
             && self.open.is_empty()
         {
             out.log(Line::Complete(out.now().since(traffic.began)));
@@ -412,7 +412,7 @@ impl Users {
 const MEAN_RATE: f64 = 20.0;
 /// Up to this rate, gaps between requests are whole milliseconds, as in the workshop's simulator.
 /// Whole milliseconds cannot produce a higher rate.
-const WHOLE_MILLIS_MAX: f64 = 1_000.0;
+const WHOLE_MILLIS_RATE_MAX: f64 = 1_000.0;
 
 #[derive(Clone, Debug)]
 pub struct Balancer {
@@ -424,7 +424,7 @@ pub struct Balancer {
     /// The workers that missed the previous health check.
     pub silent: Vec<NodeId>,
     /// The workers that have not answered the current health check yet.
-    asked: Vec<NodeId>,
+    awaiting_reply: Vec<NodeId>,
     is_checking: bool,
 }
 
@@ -441,8 +441,8 @@ impl Balancer {
         };
         let random_index = random.index(self.to.iter().filter(is_healthy).count().max(1));
         let to = match self.routes.get(&request.user).map(|places| &**places) {
-            Some([place]) => self.stand_in(*place),
-            Some(places) => self.stand_in(places[random.index(places.len())]),
+            Some([place]) => self.worker_or_fallback(*place),
+            Some(places) => self.worker_or_fallback(places[random.index(places.len())]),
             None => self.to.iter().filter(is_healthy).nth(random_index),
         };
         if let Some(to) = to {
@@ -452,13 +452,16 @@ impl Balancer {
 
     /// The worker with this number. If it has failed its health check, the next healthy worker of
     /// the same shard, or else of any shard.
-    fn stand_in(&self, number: u32) -> Option<&NodeId> {
+    fn worker_or_fallback(&self, number: u32) -> Option<&NodeId> {
         let first = number as usize - 1;
         let count = self.to.len();
         let places = (first..first + count).map(|place| place % count);
         let mut healthy = places.filter(|place| !self.silent.contains(&self.to[*place]));
-        let is_alike = |place: &usize| self.shards.get(*place) == self.shards.get(first);
-        let place = healthy.clone().find(is_alike).or_else(|| healthy.next())?;
+        let is_same_shard = |place: &usize| self.shards.get(*place) == self.shards.get(first);
+        let place = healthy
+            .clone()
+            .find(is_same_shard)
+            .or_else(|| healthy.next())?;
         self.to.get(place)
     }
 
@@ -472,8 +475,8 @@ impl Balancer {
 
     /// Marks the workers that missed the last health check as silent, and sends the next.
     fn check(&mut self, out: &mut Out) {
-        self.silent.clone_from(&self.asked);
-        self.asked.clone_from(&self.to);
+        self.silent.clone_from(&self.awaiting_reply);
+        self.awaiting_reply.clone_from(&self.to);
         for to in &self.to {
             out.send(*to, Message::Check);
         }
@@ -491,7 +494,8 @@ pub struct Worker {
     pub overflowed: Option<User>,
     /// The time spent working, saving, and waiting for a connection.
     pub spent: [Span; 3],
-    /// Databases that did not answer when they were asked last, and what each has missed.
+    /// The databases that have not acknowledged the latest save. `missed` holds the updates that
+    /// each still lacks.
     silent: Vec<NodeId>,
     missed: Vec<(NodeId, Request)>,
     is_probing: bool,
@@ -537,19 +541,19 @@ impl Worker {
         out.log(Line::Received(request.user));
         self.waiting.push_back(request);
         if self.current.is_none() {
-            self.take(out);
+            self.start_next(out);
         }
     }
 
     /// Starts on the next request in the queue.
-    fn take(&mut self, out: &mut Out) {
+    fn start_next(&mut self, out: &mut Out) {
         let Some(request) = self.waiting.pop_front() else {
             return;
         };
         let dequeue = if self.waiting.is_empty() {
             Span::ZERO
         } else {
-            DEQUEUE
+            DEQUEUE_TIME
         };
         self.current = Some(Current {
             request,
@@ -624,7 +628,7 @@ impl Worker {
             }
             out.log(Line::Abandoned(current.request.user));
             self.current = None;
-            self.take(out);
+            self.start_next(out);
         }
     }
 
@@ -664,7 +668,7 @@ impl Worker {
             }
             out.log(Line::Finished(current.request.user));
             out.send(USERS, Message::Done { number });
-            self.take(out);
+            self.start_next(out);
         }
     }
 
@@ -684,7 +688,7 @@ impl Worker {
         current.unsaved = Some(left);
         if left > 0 {
             if detects_failures(out) {
-                out.set_timer(Timer::SaveDue { number }, REPLICA_MAX);
+                out.set_timer(Timer::SaveDue { number }, REPLICA_TIMEOUT);
             }
             return;
         }
@@ -729,7 +733,7 @@ impl Database {
         if self.is_halted {
             return;
         }
-        self.recent.truncate(RECENT_MAX - 1);
+        self.recent.truncate(RECENT_SAVES_MAX - 1);
         self.recent.push_front((request.number, false));
         // The queue is unbounded, so an arrival is never rejected.
         let _ = self.station.arrive(out.now(), SAVE, (worker, request));
@@ -755,7 +759,7 @@ impl Database {
             if !self
                 .recent
                 .iter()
-                .any(|(known, _)| *known == request.number)
+                .any(|(recent, _)| *recent == request.number)
             {
                 store(request, out);
             }
@@ -772,7 +776,8 @@ impl Database {
             store(request, out);
             let waited = out.now().since(done.job.arrived + SAVE);
             let number = request.number;
-            if let Some((_, is_saved)) = self.recent.iter_mut().find(|(known, _)| *known == number)
+            if let Some((_, is_saved)) =
+                self.recent.iter_mut().find(|(recent, _)| *recent == number)
             {
                 *is_saved = true;
             }
@@ -811,7 +816,7 @@ impl Node {
                 routes: LiteMap::new(),
                 shards: Vec::new(),
                 silent: Vec::new(),
-                asked: Vec::new(),
+                awaiting_reply: Vec::new(),
                 is_checking: false,
             }),
             Role::Worker(saves_in) => Self::Worker(Worker::new(saves_in.clone())),
@@ -872,7 +877,7 @@ impl Process for Node {
                 out.send(from, Message::Alive);
             }
             (Self::Balancer(balancer), Message::Alive) => {
-                balancer.asked.retain(|asked| *asked != from);
+                balancer.awaiting_reply.retain(|worker| *worker != from);
             }
             (Self::Database(_), Message::Check) => {
                 out.send(from, Message::Alive);
@@ -938,7 +943,7 @@ impl Process for Node {
             // reset.
             (Self::Balancer(balancer), Order::Reset) if out.config().has_crashes() => {
                 balancer.silent.clear();
-                balancer.asked.clear();
+                balancer.awaiting_reply.clear();
             }
             (Self::Database(database), Order::Reset) => *database = Database::new(),
             // The other combinations have no effect.

@@ -9,7 +9,8 @@ use super::process::{RATE_MAX, USERS};
 use super::users::{HOT_USER, NAMES, User};
 use super::{Attempt, DataCenter, crashes};
 
-/// The machines, and the simulation.
+/// The constructors that a program can call: one for each kind of machine, and one for a
+/// simulation.
 pub const BUILTINS: &[Builtin] = &[
     Builtin {
         usage: "Database()",
@@ -52,10 +53,10 @@ pub const BUILTINS: &[Builtin] = &[
             if names.is_empty() {
                 return Err("a load balancer needs at least one worker".into());
             }
-            let twice = (1..)
+            let duplicate = (1..)
                 .zip(&names)
                 .find(|(next, name)| names[*next..].contains(name));
-            if let Some((_, name)) = twice {
+            if let Some((_, name)) = duplicate {
                 return Err(format!(
                     "{name} is in this list twice; write Worker(...) again to add another worker"
                 )
@@ -80,19 +81,19 @@ pub const BUILTINS: &[Builtin] = &[
 /// The most machines of a kind.
 const MACHINES_MAX: usize = 100;
 /// The number of users' routes in one `route` command.
-const ROUTES: usize = 40;
+const ROUTES_PER_COMMAND: usize = 40;
 /// `PROBES` is how many times a routing rule is called for a user to see whether its answer varies,
 /// and `SAMPLES` is how many answers are collected if it does. The hot key matters so much that it
 /// always gets `SAMPLES` calls.
 const PROBES: usize = 4;
 const SAMPLES: usize = 48;
 /// The capacity search's starting rate and its precision, in requests a second.
-const SEARCH_FROM: f64 = 20.0;
-const SEARCH_TO: f64 = 1.0;
+const SEARCH_START_RATE: f64 = 20.0;
+const SEARCH_PRECISION: f64 = 1.0;
 /// The pause between two simulations.
-const BETWEEN: Span = Span::from_millis(100);
+const SIMULATION_GAP: Span = Span::from_millis(100);
 /// The limit on a simulation's duration. Exceeding it means that a machine has stopped responding.
-const LONGEST: Span = Span::from_secs(3_600);
+const SIMULATION_DURATION_MAX: Span = Span::from_secs(3_600);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -143,12 +144,12 @@ impl Object for Machine {
     /// user vary, the balancer picks one of them for each request.
     fn call(&self, _: &str, program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         let Datum::Function(rule) = &arguments[0] else {
-            let what = arguments[0].describe();
-            return Err(format!("set_hash() takes the name of a function, not {what}").into());
+            let actual = arguments[0].describe();
+            return Err(format!("set_hash() takes the name of a function, not {actual}").into());
         };
-        settle(program)?;
+        apply_pending_commands(program)?;
         let workers = look(program, |lab| {
-            lab.scene::<DataCenter>().system.behind(&self.name)
+            lab.scene::<DataCenter>().system.backend_count(&self.name)
         })?;
         let mut places = Vec::new();
         let mut spreads = Vec::new();
@@ -171,7 +172,10 @@ impl Object for Machine {
                 ));
             }
         }
-        for (from, places) in (0..).step_by(ROUTES).zip(places.chunks(ROUTES)) {
+        for (from, places) in (0..)
+            .step_by(ROUTES_PER_COMMAND)
+            .zip(places.chunks(ROUTES_PER_COMMAND))
+        {
             program.command(&format!("route {} {from} {}", self.name, joined(places)))?;
         }
         for spread in spreads {
@@ -223,8 +227,10 @@ impl Object for Simulation {
             Datum::Int(rate) if (1..10_000).contains(rate) => *rate as f64,
             Datum::Float(rate) if (1.0..10_000.0).contains(rate) => *rate,
             other => {
-                let what = other.describe();
-                return Err(format!("the rate must be a number from 1 to 9999, not {what}").into());
+                let actual = other.describe();
+                return Err(
+                    format!("the rate must be a number from 1 to 9999, not {actual}").into(),
+                );
             }
         };
         if let Some(fixed) = look(program, |lab| {
@@ -241,21 +247,21 @@ impl Object for Simulation {
             return Ok(Datum::Bool(self.survives(program, rate)?));
         }
         // Double the rate until the design fails, then bisect.
-        let mut least = 0.0;
-        let mut most = SEARCH_FROM;
-        while self.survives(program, most)? {
-            least = most;
-            most *= 2.0;
+        let mut low = 0.0;
+        let mut high = SEARCH_START_RATE;
+        while self.survives(program, high)? {
+            low = high;
+            high *= 2.0;
         }
-        while most - least > SEARCH_TO {
-            let middle = libm::floor((least + most) / 2.0);
+        while high - low > SEARCH_PRECISION {
+            let middle = libm::floor((low + high) / 2.0);
             if self.survives(program, middle)? {
-                least = middle;
+                low = middle;
             } else {
-                most = middle;
+                high = middle;
             }
         }
-        Ok(Datum::Int(least as i64))
+        Ok(Datum::Int(low as i64))
     }
 }
 
@@ -263,15 +269,15 @@ impl Simulation {
     /// Whether the design survives a test. If it is unchanged since the last simulation, that
     /// result is reused, so that simulating again gives it no second chance.
     fn survives_once(&self, program: &mut dyn Caller, rate: f64) -> Result<bool, Refusal> {
-        settle(program)?;
-        let known = look(program, |lab| {
+        apply_pending_commands(program)?;
+        let previous_result = look(program, |lab| {
             let run = lab.scene::<DataCenter>();
             let last = run.system.attempts.last()?;
             let is_same =
                 last.design == run.system.changes && *run.name(last.entry?) == *self.entry;
             is_same.then(|| last.survived())
         })?;
-        known.map_or_else(|| self.survives(program, rate), Ok)
+        previous_result.map_or_else(|| self.survives(program, rate), Ok)
     }
 
     /// Runs a simulation, and returns whether the design survives `rate` requests a second.
@@ -279,10 +285,10 @@ impl Simulation {
         let before = look(program, |lab| attempts(lab).len())?;
         if before > 0 {
             // Let the previous simulation's last messages arrive.
-            program.wait(BETWEEN, &mut |_| None)?;
+            program.wait(SIMULATION_GAP, &mut |_| None)?;
         }
         program.command(&format!("simulate {} {rate}", self.entry))?;
-        let over = |lab: &Lab| {
+        let result_if_ended = |lab: &Lab| {
             let attempt = attempts(lab).get(before)?;
             attempt.ended?;
             Some(Datum::Bool(attempt.survived()))
@@ -293,7 +299,7 @@ impl Simulation {
         let mut elapsed = Span::ZERO;
         for (after, command) in schedule {
             if program
-                .wait(after - elapsed, &mut |lab| over(lab))?
+                .wait(after - elapsed, &mut |lab| result_if_ended(lab))?
                 .is_some()
             {
                 break;
@@ -301,7 +307,7 @@ impl Simulation {
             program.command(&command)?;
             elapsed = after;
         }
-        match program.wait(LONGEST, &mut |lab| over(lab))? {
+        match program.wait(SIMULATION_DURATION_MAX, &mut |lab| result_if_ended(lab))? {
             Some(survived) => Ok(survived == Datum::Bool(true)),
             None => Err("the simulation did not finish within a simulated hour".into()),
         }
@@ -310,7 +316,7 @@ impl Simulation {
 
 /// Waits for zero time, so that the commands just placed take effect. They apply only after the
 /// events that are due at this instant.
-fn settle(program: &mut dyn Caller) -> Result<(), Refusal> {
+fn apply_pending_commands(program: &mut dyn Caller) -> Result<(), Refusal> {
     program.wait(Span::ZERO, &mut |_| None).map(|_| ())
 }
 
@@ -354,19 +360,22 @@ fn buy_balancer(program: &mut dyn Caller, workers: &[String]) -> Given {
 }
 
 /// The name of a machine that is of one of these kinds.
-fn machine(given: &Datum, kinds: &[Kind], whose: &str) -> Result<String, Refusal> {
-    let object = match given {
+fn machine(argument: &Datum, kinds: &[Kind], caller: &str) -> Result<String, Refusal> {
+    let object = match argument {
         Datum::Object(object) => object.downcast::<Machine>(),
         _ => None,
     };
-    let fits = object.filter(|machine| kinds.contains(&machine.kind));
-    fits.map(|machine| machine.name.clone()).ok_or_else(|| {
+    let matching = object.filter(|machine| kinds.contains(&machine.kind));
+    matching.map(|machine| machine.name.clone()).ok_or_else(|| {
         let kinds = listed(kinds.iter().map(|kind| kind.name()), "or a");
-        Refusal::Misused(format!("{whose} takes a {kinds}, not {}", given.describe()))
+        Refusal::Misused(format!(
+            "{caller} takes a {kinds}, not {}",
+            argument.describe()
+        ))
     })
 }
 
-/// `sim.lookup("peter", db)`
+/// Implements `sim.lookup("peter", db)`, which returns a user's profile in one database.
 fn look_up(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
     let user = match &arguments[0] {
         Datum::Text(name) => User::named(name),

@@ -1,4 +1,5 @@
-//! How simulations unfold: the length of the queues, and the events worth a sentence.
+//! Records a simulation's progress: the length of its queues, and the events that are shown as
+//! sentences.
 
 use faultline_runtime::text::grouped;
 use faultline_runtime::{Latest, Scene};
@@ -11,9 +12,9 @@ use super::{DataCenter, failure};
 /// The queues are charted by their peak in each period of this length.
 const PERIOD: Span = Span::from_millis(100);
 /// An event is recorded each time the number of responses reaches a multiple of this.
-const MILESTONE: u64 = 50;
+const RESPONSES_PER_EVENT: u64 = 50;
 /// Failures come in bursts, so after one is recorded, others are not for this long.
-const QUIET: Span = Span::from_secs(1);
+const FAILURE_EVENT_GAP: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug)]
 pub enum Event {
@@ -41,7 +42,7 @@ pub struct Progress {
     period_ends: Time,
     longest: usize,
     answered: u64,
-    quiet_until: Time,
+    suppress_failures_until: Time,
 }
 
 impl Progress {
@@ -67,16 +68,18 @@ impl Progress {
                 self.longest = waiting;
                 Event::LongestQueue(node, waiting)
             }
-            Line::Finished(_) if self.answered.is_multiple_of(MILESTONE) => {
+            Line::Finished(_) if self.answered.is_multiple_of(RESPONSES_PER_EVENT) => {
                 Event::Answered(self.answered)
             }
-            Line::Abandoned(user) if now >= self.quiet_until => Event::Abandoned(node, user),
-            Line::GaveUp(user) if now >= self.quiet_until => Event::TimedOut(user),
+            Line::Abandoned(user) if now >= self.suppress_failures_until => {
+                Event::Abandoned(node, user)
+            }
+            Line::GaveUp(user) if now >= self.suppress_failures_until => Event::TimedOut(user),
             Line::Complete(_) | Line::Overflowed(_) => Event::Ended(attempt),
             _ => return,
         };
         if matches!(event, Event::Abandoned(..) | Event::TimedOut(_)) {
-            self.quiet_until = now + QUIET;
+            self.suppress_failures_until = now + FAILURE_EVENT_GAP;
         }
         self.events.record(now, event);
     }

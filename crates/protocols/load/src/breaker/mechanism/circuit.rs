@@ -1,4 +1,4 @@
-//! One client, its breaker and the server in a row.
+//! Draws a single client, its breaker and the server in a row.
 
 use faultline_runtime::Scene;
 use faultline_sim::Span;
@@ -7,16 +7,16 @@ use faultline_view::mechanism::{Badge, ClusterLayout, Pen};
 use faultline_view::{Tone, Topology};
 
 use super::machine::Machine;
-use super::{PROBE, REQUEST, decorate_server, status_line, switch, unlabelled};
+use super::{PROBE, REQUEST, decorate_server, paint_switch, status_line, unlabelled};
 use crate::breaker::Breaker;
 use crate::breaker::circuit_breaker::State;
 use crate::breaker::process::{End, Line, SHOWN, Timer};
 
 /// How many outcomes the history keeps.
-const HISTORY: usize = 20;
+const HISTORY_MAX: usize = 20;
 /// A rejection is instantaneous, so its return to the client is animated for up to this long
 /// afterwards.
-const RETURN: Span = Span::from_millis(400);
+const RETURN_ANIMATION: Span = Span::from_millis(400);
 
 /// The status of the latest request.
 #[derive(Clone, Copy, PartialEq)]
@@ -32,7 +32,7 @@ pub(super) struct Circuit {
     /// None before the first request, and while the client is down.
     latest: Option<Latest>,
     /// The progress of a rejection's animated return to the client, from 0 to 1.
-    returned: f32,
+    return_progress: f32,
     /// The latest outcomes, newest first.
     history: Vec<End>,
 }
@@ -60,17 +60,17 @@ impl Circuit {
             _ => last.map(|(_, end)| Latest::Over(end)),
         };
         let age = last.map_or(Span::ZERO, |(at, _)| run.now().since(at));
-        let whole = RETURN.min(run.config().pause.scaled(0.5));
+        let duration = RETURN_ANIMATION.min(run.config().pause.scaled(0.5));
         Self {
             request: client.map_or(0, |client| client.begun),
             latest,
-            returned: (age.as_secs_f64() / whole.as_secs_f64()).min(1.0) as f32,
-            history: ends.take(HISTORY).map(|(_, end)| end).collect(),
+            return_progress: (age.as_secs_f64() / duration.as_secs_f64()).min(1.0) as f32,
+            history: ends.take(HISTORY_MAX).map(|(_, end)| end).collect(),
         }
     }
 
     pub fn describe(&self) -> String {
-        let fate = match self.latest {
+        let status = match self.latest {
             None => return "The client has no request under way.".into(),
             Some(Latest::Waiting) => "is waiting for a response",
             Some(Latest::Probing) => "is probing the server",
@@ -80,7 +80,7 @@ impl Circuit {
             Some(Latest::Over(end)) if end.is_ok() => "succeeded",
             Some(Latest::Over(_)) => "failed",
         };
-        format!("Request {} {fate}.", self.request)
+        format!("Request {} {status}.", self.request)
     }
 
     /// Draws the row with the failure count and the latest outcomes below it, for use when the
@@ -104,7 +104,7 @@ impl Circuit {
             pen.panel(panel);
             machine.failures(panel.inset(unit, 0.0), pen);
         }
-        self.history(history, breaker.is_some(), pen);
+        self.paint_history(history, breaker.is_some(), pen);
     }
 
     /// Draws the row into an area. A beam joins the breaker to the panel below it, if there is one.
@@ -124,8 +124,8 @@ impl Circuit {
         let y = area.y + spare / 2.0 + 1.7 * unit + radius;
         let margin = radius + if is_narrow { 0.45 } else { 1.0 } * unit;
         let places = [area.right() - margin, area.x + margin].map(|x| Point::new(x, y));
-        let mut drawn = unlabelled(cluster);
-        let mut layout = ClusterLayout::at(&drawn, pen, area, &places, radius);
+        let mut topology = unlabelled(cluster);
+        let mut layout = ClusterLayout::at(&topology, pen, area, &places, radius);
         layout.spots[1].half = (radius * 0.9, radius * 0.68);
         let half_width = if is_narrow { 2.7 * unit } else { radius * 1.8 };
         let case = Rect::around(Point::new(area.center().x, y), half_width, radius * 0.92);
@@ -136,9 +136,9 @@ impl Circuit {
             return;
         };
         let name = pen.body(Tone::Ink).bold().centered();
-        let names = -radius - 0.9 * unit;
-        pen.text("Server", places[0].moved(0.0, names), name);
-        pen.text("Client", places[1].moved(0.0, names), name);
+        let name_offset = -radius - 0.9 * unit;
+        pen.text("Server", places[0].moved(0.0, name_offset), name);
+        pen.text("Client", places[1].moved(0.0, name_offset), name);
 
         let (entry, exit) = (case.at(0.0, 0.5), case.at(1.0, 0.5));
         let wire = Stroke::new(Tone::Muted, unit * 0.1).faded(0.4);
@@ -157,12 +157,12 @@ impl Circuit {
             } else {
                 "Circuit breaker"
             };
-            pen.text(title, case.center().moved(0.0, names), name);
+            pen.text(title, case.center().moved(0.0, name_offset), name);
             paint_case(case, breaker.current, panel, pen);
         }
         let middle = exit.toward(end, 0.5);
         if is_cut {
-            partition(middle, radius, pen);
+            paint_partition(middle, radius, pen);
         } else if is_open && cluster.messages.is_empty() {
             let at = middle.moved(0.0, -unit);
             let style = pen.small(Tone::Muted).centered();
@@ -175,32 +175,36 @@ impl Circuit {
         }
         let is_direct = breaker.is_none() && !is_cut;
         let reach = if is_direct { end } else { entry };
-        self.latest(start.moved(unit * 0.2, 0.0), reach, pen);
+        self.paint_latest(start.moved(unit * 0.2, 0.0), reach, pen);
 
         // The breaker is part of the client, so draw network losses only between the breaker and
         // the server.
-        (drawn.links, drawn.sides) = Default::default();
-        for loss in drawn.losses.iter_mut().filter(|loss| loss.at_send) {
-            let way = (middle.x - start.x) / (end.x - start.x);
-            loss.way = if loss.to == 0 { way } else { 1.0 - way };
+        (topology.links, topology.sides) = Default::default();
+        for loss in topology.losses.iter_mut().filter(|loss| loss.at_send) {
+            let progress = (middle.x - start.x) / (end.x - start.x);
+            loss.way = if loss.to == 0 {
+                progress
+            } else {
+                1.0 - progress
+            };
         }
-        let client = &mut drawn.nodes[1];
+        let client = &mut topology.nodes[1];
         client.tone = Tone::Ink;
         client.filled = false;
         // Hide the timeout's arc at first, or it would flash up even for every prompt response.
         client.timer = client.timer.filter(|left| *left < 0.85);
-        layout.paint(&drawn, pen);
+        layout.paint(&topology, pen);
         decorate_server(cluster, &layout, pen);
     }
 
-    /// The latest request above the wire, and its outcome below.
-    fn latest(&self, start: Point, entry: Point, pen: &mut Pen) {
+    /// Draws the latest request above the wire, and its outcome below.
+    fn paint_latest(&self, start: Point, entry: Point, pen: &mut Pen) {
         let Some(latest) = self.latest else { return };
         let unit = pen.unit;
         let middle = start.toward(entry, 0.5);
         let width = entry.x - start.x;
         let lane = 0.9 * unit;
-        let (words, tone) = match latest {
+        let (label, tone) = match latest {
             Latest::Waiting => ("Waiting", Tone::Muted),
             Latest::Probing => ("Probing", PROBE),
             Latest::BackingOff => ("Backing off", Tone::Muted),
@@ -219,11 +223,11 @@ impl Circuit {
             pen.reserve(Rect::around(middle, width / 2.0, lane));
             let head = (middle.moved(0.0, -lane), Point::new(1.0, 0.0));
             pen.list.arrows([head], 0.7 * unit, REQUEST.into());
-            let way = (bend.x - start.x - 0.6 * unit) * self.returned;
-            let disc = (bend.moved(-way, lane), Point::new(-1.0, 0.0));
+            let distance = (bend.x - start.x - 0.6 * unit) * self.return_progress;
+            let disc = (bend.moved(-distance, lane), Point::new(-1.0, 0.0));
             pen.message(
                 disc,
-                (0.62 * unit, way.min(2.6 * unit)),
+                (0.62 * unit, distance.min(2.6 * unit)),
                 (Tone::Muted, true),
             );
         } else {
@@ -248,33 +252,33 @@ impl Circuit {
         let style = pen.small(REQUEST).bold().centered();
         let above = middle.moved(0.0, -lane - 0.85 * unit);
         pen.text_within(&[&wordings[0], &wordings[1]], above, style, width);
-        let long = if is_rejected && !pen.is_marked(words) {
+        let long_label = if is_rejected && !pen.is_marked(label) {
             "Rejected: fails fast"
         } else {
-            words
+            label
         };
         let style = pen.small(tone).bold().centered();
         pen.text_within(
-            &[long, words],
+            &[long_label, label],
             middle.moved(0.0, lane + 1.2 * unit),
             style,
             width,
         );
     }
 
-    fn history(&self, area: Rect, has_breaker: bool, pen: &mut Pen) {
+    fn paint_history(&self, area: Rect, has_breaker: bool, pen: &mut Pen) {
         let unit = pen.unit;
         let row = area.at(0.0, 0.36);
         let legend = area.at(0.0, 0.8);
-        let slots = ((area.width / (1.45 * unit)) as usize).clamp(1, HISTORY);
+        let slots = ((area.width / (1.45 * unit)) as usize).clamp(1, HISTORY_MAX);
         let pitch = area.width / slots as f32;
         let slot = |index: usize| row.moved((index as f32 + 0.5) * pitch, 0.0);
-        let shown = &self.history[..self.history.len().min(slots)];
-        for (index, end) in shown.iter().rev().enumerate() {
+        let visible = &self.history[..self.history.len().min(slots)];
+        for (index, end) in visible.iter().rev().enumerate() {
             let (badge, tone) = badge_for(*end);
             pen.badge(slot(index), (pitch * 0.42).min(0.85 * unit), badge, tone);
         }
-        let empty = (shown.len()..slots).map(slot);
+        let empty = (visible.len()..slots).map(slot);
         pen.list.circles(empty, 2.0, Some(Tone::Hair.into()), None);
         pen.reserve(area);
 
@@ -290,7 +294,7 @@ impl Circuit {
             ("failed", Badge::Cross, Tone::Bad),
             ("rejected", Badge::Minus, Tone::Muted),
         ];
-        for (words, badge, tone) in &kinds[..2 + usize::from(has_breaker)] {
+        for (label, badge, tone) in &kinds[..2 + usize::from(has_breaker)] {
             pen.badge(
                 Point::new(x + 1.3 * unit, legend.y),
                 0.5 * unit,
@@ -298,7 +302,7 @@ impl Circuit {
                 *tone,
             );
             x = pen
-                .text(words, Point::new(x + 2.1 * unit, legend.y), style)
+                .text(label, Point::new(x + 2.1 * unit, legend.y), style)
                 .right();
         }
     }
@@ -320,7 +324,7 @@ fn badge_for(end: End) -> (Badge, Tone) {
     }
 }
 
-/// The breaker's box with the switch in it, which is blank while the client is down.
+/// Draws the breaker's box with the switch in it. The box is blank while the client is down.
 fn paint_case(case: Rect, state: Option<State>, panel: Option<Rect>, pen: &mut Pen) {
     let unit = pen.unit;
     if let Some(panel) = panel {
@@ -346,13 +350,13 @@ fn paint_case(case: Rect, state: Option<State>, panel: Option<Rect>, pen: &mut P
             (contacts.1, case.at(1.0, 0.5)),
         ];
         pen.list.segments(leads, edge);
-        switch(contacts, state, Stroke::new(Tone::Ink, 0.26 * unit), pen);
+        paint_switch(contacts, state, Stroke::new(Tone::Ink, 0.26 * unit), pen);
         let style = pen.small(Tone::Ink).centered();
         pen.text(state.name(), case.at(0.5, 0.79), style);
     }
 }
 
-fn partition(at: Point, reach: f32, pen: &mut Pen) {
+fn paint_partition(at: Point, reach: f32, pen: &mut Pen) {
     let (from, to) = (at.moved(0.0, -reach), at.moved(0.0, reach));
     pen.zigzag(from, to);
     pen.heal_target(from, to);

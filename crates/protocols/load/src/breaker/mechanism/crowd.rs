@@ -1,4 +1,4 @@
-//! Many clients, each with a switch of its own, and the queue that they fill at the server.
+//! Draws many clients, each with its own breaker, and the queue of their requests at the server.
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
@@ -8,7 +8,7 @@ use faultline_view::mechanism::{ClusterLayout, Pen};
 use faultline_view::{NodeKind, Tone, Topology};
 
 use super::machine::Machine;
-use super::{REQUEST, decorate_server, switch, tone, unlabelled};
+use super::{REQUEST, decorate_server, paint_switch, tone, unlabelled};
 use crate::breaker::circuit_breaker::State;
 use crate::breaker::process::SERVER;
 use crate::breaker::{Breaker, breaker, server};
@@ -82,7 +82,7 @@ impl Crowd {
         };
         // Prefer a layout in which every column is full, even if the clients then have to be
         // slightly smaller.
-        let merit = |rows: &usize| {
+        let score = |rows: &usize| {
             let bonus = if count.is_multiple_of(*rows) {
                 1.15
             } else {
@@ -90,7 +90,7 @@ impl Crowd {
             };
             (pitch(*rows).min(3.2 * unit) * bonus) as u32
         };
-        let rows = (count.min(3)..=count).max_by_key(merit).unwrap_or(1);
+        let rows = (count.min(3)..=count).max_by_key(score).unwrap_or(1);
         let pitch = pitch(rows).min(3.2 * unit);
         let middle = body.center().y;
         let client = |index: usize| {
@@ -101,19 +101,19 @@ impl Crowd {
         let server = Point::new(body.right() - 2.3 * unit, middle);
         let places: Vec<Point> = [server].into_iter().chain((0..count).map(client)).collect();
 
-        let mut drawn = unlabelled(cluster);
-        drawn
+        let mut topology = unlabelled(cluster);
+        topology
             .links
             .retain(|link| link.cut || count <= LINKED_CLIENTS);
-        if !drawn.links.is_empty() {
+        if !topology.links.is_empty() {
             // One line between the partition's sides would cross the queue, so mark each cut link
             // separately instead.
-            drawn.sides.clear();
+            topology.sides.clear();
         }
         let radius = pitch * 0.41;
         let has_screens = pitch > 1.45 * unit;
-        drawn.nodes[0].queue = None;
-        for node in &mut drawn.nodes[1..] {
+        topology.nodes[0].queue = None;
+        for node in &mut topology.nodes[1..] {
             node.timer = None;
             node.kind = if has_screens {
                 node.kind
@@ -124,7 +124,7 @@ impl Crowd {
         let size = if has_screens { radius } else { pitch * 0.3 };
         let top = middle - rows as f32 * pitch / 2.4;
         let below_name = body.split_top(top - body.y).1;
-        let mut layout = ClusterLayout::at(&drawn, pen, below_name, &places, size);
+        let mut layout = ClusterLayout::at(&topology, pen, below_name, &places, size);
         // Messages keep a legible size, however small the clients are.
         layout.radius = 0.9 * unit;
         let (left, right) = (body.at(0.56, 0.0).x, server.x - 2.6 * unit);
@@ -134,7 +134,7 @@ impl Crowd {
         layout.spots[0].tray = Some(tray);
         // Move the crosses of lost messages clear of the clients, which are drawn over the links
         // and would hide them.
-        for loss in &mut drawn.losses {
+        for loss in &mut topology.losses {
             if let Some((from, to)) = layout.route(loss.from, loss.to) {
                 let clear = block.right() + 0.8 * unit;
                 if loss.way < 1.0 && from.toward(to, loss.way).x < clear {
@@ -142,15 +142,15 @@ impl Crowd {
                 }
             }
         }
-        self.tray(tray, pen);
-        layout.paint(&drawn, pen);
+        self.paint_queue(tray, pen);
+        layout.paint(&topology, pen);
         decorate_server(cluster, &layout, pen);
         for (state, place) in self.states.iter().zip(&places[1..]) {
             pen.reserve(Rect::around(*place, pitch / 2.0, pitch / 2.4));
             if let Some(state) = state.filter(|_| has_screens) {
                 let contact = |side: f32| place.moved(side * radius * 0.42, radius * 0.02);
                 let stroke = Stroke::new(tone(state), radius * 0.11);
-                switch((contact(-1.0), contact(1.0)), state, stroke, pen);
+                paint_switch((contact(-1.0), contact(1.0)), state, stroke, pen);
             }
         }
 
@@ -175,7 +175,7 @@ impl Crowd {
             "Queue",
         ];
         pen.text_within(&wordings, Point::new(tray.x, above), name, tray.width);
-        self.legend(
+        self.paint_legend(
             Point::new(legend.right(), tray.bottom() + 1.1 * unit),
             legend,
             body,
@@ -183,8 +183,8 @@ impl Crowd {
         );
     }
 
-    /// The queue's places, which fill column by column from the server's end.
-    fn tray(&self, tray: Rect, pen: &mut Pen) {
+    /// Draws the queue's slots, which fill column by column from the server's end.
+    fn paint_queue(&self, tray: Rect, pen: &mut Pen) {
         let corners = [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0)].map(|(x, y)| tray.at(x, y));
         let edge = Stroke::new(Tone::Muted, 1.3).faded(0.7);
         pen.list.polyline(corners, false, None, Some(edge));
@@ -205,7 +205,7 @@ impl Crowd {
         for awaited in [true, false] {
             let dots = self.queue.iter().step_by(stride).enumerate();
             let dots = dots.filter(|(_, is_awaited)| **is_awaited == awaited);
-            requests(
+            paint_requests(
                 dots.map(|(index, _)| slot(index)).collect(),
                 radius,
                 awaited,
@@ -215,7 +215,7 @@ impl Crowd {
     }
 
     /// Explains the queue's dots, in a row that ends at a point.
-    fn legend(&self, end: Point, row: Rect, body: Rect, pen: &mut Pen) {
+    fn paint_legend(&self, end: Point, row: Rect, body: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let style = pen.small(Tone::Muted);
         // Put the legend below the tray only on a wide canvas. On a narrow one it would overlap the
@@ -228,25 +228,25 @@ impl Crowd {
             end.x - 19.0 * unit
         };
         let timed_out = self.timed_out();
-        for (awaited, count, words) in [
+        for (awaited, count, label) in [
             (true, self.queue.len() - timed_out, "still wanted"),
             (false, timed_out, "timed out"),
         ] {
-            requests(
+            paint_requests(
                 vec![Point::new(x + 0.4 * unit, y)],
                 0.36 * unit,
                 awaited,
                 pen,
             );
-            let words = format!("{} {words}", grouped(count as u64));
-            pen.text(&words, Point::new(x + 1.1 * unit, y), style);
+            let label = format!("{} {label}", grouped(count as u64));
+            pen.text(&label, Point::new(x + 1.1 * unit, y), style);
             x += 8.5 * unit;
         }
     }
 }
 
-/// Queued requests: solid while their clients wait for them, hollow once they have timed out.
-fn requests(centers: Vec<Point>, radius: f32, awaited: bool, pen: &mut Pen) {
+/// Draws queued requests: solid while their clients wait for them, hollow once they have timed out.
+fn paint_requests(centers: Vec<Point>, radius: f32, awaited: bool, pen: &mut Pen) {
     let edge = Stroke::new(Tone::Bad, radius * 0.5);
     if awaited {
         pen.list

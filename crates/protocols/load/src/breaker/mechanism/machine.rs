@@ -1,4 +1,5 @@
-//! The state machine of one breaker, or how many breakers are in each of its states.
+//! Draws the breaker's state machine. With many clients, each state shows how many breakers are in
+//! it.
 
 use faultline_runtime::Scene;
 use faultline_sim::{Span, Time};
@@ -106,7 +107,8 @@ impl Machine {
             .collect()
     }
 
-    /// The threshold in a sentence, as a label of its own so that a lesson can highlight it.
+    /// Writes the threshold in a sentence. The count is a separate label, so that a lesson can
+    /// highlight it.
     pub fn paint_threshold(&self, at: Point, style: TextStyle, pen: &mut Pen) {
         let end = pen.text("Each breaker opens after", at, style).right();
         let failures = pluralise(self.rules.threshold, "failure");
@@ -121,11 +123,11 @@ impl Machine {
         let unit = pen.unit;
         pen.panel(panel);
         pen.reserve(panel);
-        let is_roomy = panel.height > 13.0 * unit && panel.width > 40.0 * unit;
-        let margin = if is_roomy { 1.2 } else { 0.6 } * unit;
+        let is_large = panel.height > 13.0 * unit && panel.width > 40.0 * unit;
+        let margin = if is_large { 1.2 } else { 0.6 } * unit;
         let inner = panel.inset(margin, margin * 0.5);
         let (header, body) = inner.split_top(
-            if self.clients == 1 || is_roomy {
+            if self.clients == 1 || is_large {
                 2.3
             } else {
                 1.7
@@ -142,16 +144,16 @@ impl Machine {
             self.failures(header, pen);
         }
         let boxes = if panel.width < 34.0 * unit {
-            self.triangle(body.split_bottom(0.3 * unit).0, pen)
+            self.paint_triangle(body.split_bottom(0.3 * unit).0, pen)
         } else {
-            self.row(body, pen)
+            self.paint_row(body, pen)
         };
         for (state, rect) in STATES.into_iter().zip(boxes) {
-            self.state(state, rect, pen);
+            self.paint_state(state, rect, pen);
         }
     }
 
-    /// One badge for each failure in a row, and an empty place for each that is still allowed.
+    /// Draws a badge for each failure in a row, and an empty slot for each that is still allowed.
     pub fn failures(&self, row: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let failures = self.failures;
@@ -177,19 +179,19 @@ impl Machine {
                 }
             }
         }
-        let words = match failures {
+        let text = match failures {
             1 => "1 failure".to_owned(),
             _ => format!("{failures} failures in a row"),
         };
         pen.text(
-            &words,
+            &text,
             at.moved(-0.3 * unit, 0.0),
             pen.body(Tone::Ink).bold(),
         );
     }
 
     /// Draws the transitions between states that stand side by side, and returns their boxes.
-    fn row(&self, body: Rect, pen: &mut Pen) -> [Rect; 3] {
+    fn paint_row(&self, body: Rect, pen: &mut Pen) -> [Rect; 3] {
         let unit = pen.unit;
         let lane = (body.height * 0.24).clamp(2.2 * unit, 2.8 * unit);
         let height = (body.height - lane - 0.4 * unit).min(6.6 * unit);
@@ -203,15 +205,15 @@ impl Machine {
             ]
         };
         let [from, to] = ends(closed, open, 0.0);
-        self.horizontal((Closed, Open), [from, to], -1.0, pen);
-        self.horizontal(
+        self.paint_horizontal((Closed, Open), [from, to], -1.0, pen);
+        self.paint_horizontal(
             (Open, HalfOpen),
             ends(open, half_open, -0.7 * unit),
             -1.0,
             pen,
         );
         let [to, from] = ends(open, half_open, 0.7 * unit);
-        self.horizontal((HalfOpen, Open), [from, to], 1.0, pen);
+        self.paint_horizontal((HalfOpen, Open), [from, to], 1.0, pen);
 
         let (from, to) = (half_open.at(0.5, 1.0), closed.at(0.5, 1.0));
         let drop = lane - 0.6 * unit;
@@ -224,12 +226,12 @@ impl Machine {
         let up = bend(to.moved(0.0, drop), (LEFT, UP), 0.5 * unit);
         let second = [&[label.moved(-gap, 0.0)], &up[..], &[to.moved(0.0, 2.0)]];
         pen.arrow(&second.concat(), stroke);
-        self.label((HalfOpen, Closed), label, style.centered(), 2.0 * gap, pen);
+        self.paint_label((HalfOpen, Closed), label, style.centered(), 2.0 * gap, pen);
         [closed, open, half_open]
     }
 
-    /// Like [`Self::row`], for a narrow panel, with Half-open below Open.
-    fn triangle(&self, body: Rect, pen: &mut Pen) -> [Rect; 3] {
+    /// Like [`Self::paint_row`], for a narrow panel, with Half-open below Open.
+    fn paint_triangle(&self, body: Rect, pen: &mut Pen) -> [Rect; 3] {
         let unit = pen.unit;
         let height = ((body.height - 2.4 * unit) / 2.0).min(4.6 * unit);
         let (top, bottom) = (body.split_top(height).0, body.split_bottom(height).1);
@@ -239,18 +241,18 @@ impl Machine {
             closed.at(1.0, 0.5).moved(3.0, 0.0),
             open.at(0.0, 0.5).moved(-3.0, 0.0),
         ];
-        self.horizontal((Closed, Open), ends, -1.0, pen);
+        self.paint_horizontal((Closed, Open), ends, -1.0, pen);
         for (transition, side) in [((Open, HalfOpen), 1.0), ((HalfOpen, Open), -1.0)] {
             let upper = open.at(0.48, 1.0).moved(side * 0.7 * unit, 3.0);
             let lower = Point::new(upper.x, half_open.y - 3.0);
             let (stroke, style) = self.style_of(transition, pen);
-            let (ends, style, room) = match transition.0 {
+            let (ends, style, available) = match transition.0 {
                 Open => ([upper, lower], style, body.right() - upper.x - 0.4 * unit),
                 _ => ([lower, upper], style.right(), 8.0 * unit),
             };
             pen.arrow(&ends, stroke);
             let at = upper.toward(lower, 0.5).moved(side * 0.6 * unit, 0.0);
-            self.label(transition, at, style, room, pen);
+            self.paint_label(transition, at, style, available, pen);
         }
         let (from, to) = (half_open.at(0.0, 0.5), closed.at(0.3, 1.0));
         let corner = Point::new(to.x, from.y);
@@ -259,16 +261,22 @@ impl Machine {
         let path = [&[from.moved(-3.0, 0.0)], &up[..], &[to.moved(0.0, 3.0)]];
         pen.arrow(&path.concat(), stroke);
         let at = from.toward(corner, 0.5).moved(0.0, unit);
-        self.label((HalfOpen, Closed), at, style.centered(), from.x - to.x, pen);
+        self.paint_label((HalfOpen, Closed), at, style.centered(), from.x - to.x, pen);
         [closed, open, half_open]
     }
 
-    /// A horizontal transition, with its label above (-1) or below (1).
-    fn horizontal(&self, transition: (State, State), ends: [Point; 2], side: f32, pen: &mut Pen) {
+    /// Draws a horizontal transition, with its label above (-1) or below (1).
+    fn paint_horizontal(
+        &self,
+        transition: (State, State),
+        ends: [Point; 2],
+        side: f32,
+        pen: &mut Pen,
+    ) {
         let (stroke, style) = self.style_of(transition, pen);
         pen.arrow(&ends, stroke);
         let at = ends[0].toward(ends[1], 0.5).moved(0.0, side * pen.unit);
-        self.label(
+        self.paint_label(
             transition,
             at,
             style.centered(),
@@ -291,41 +299,48 @@ impl Machine {
         }
     }
 
-    fn label(&self, of: (State, State), at: Point, style: TextStyle, room: f32, pen: &mut Pen) {
+    fn paint_label(
+        &self,
+        transition: (State, State),
+        at: Point,
+        style: TextStyle,
+        available: f32,
+        pen: &mut Pen,
+    ) {
         let Rules {
             threshold,
             recovery,
             probes,
         } = self.rules;
-        let (words, short) = match of {
+        let (text, short) = match transition {
             (Closed, _) if threshold == 1 => ("1 failure".into(), "fails"),
             (Closed, _) => (format!("{threshold} failures"), "failures"),
-            (Open, _) => (format!("after {}", exactly(recovery)), "timeout"),
+            (Open, _) => (format!("after {}", format_exact(recovery)), "timeout"),
             (_, Open) => ("probe fails".into(), "fails"),
             _ if probes == 1 => ("probe succeeds".into(), "succeeds"),
             _ => (format!("{probes} probes succeed"), "all succeed"),
         };
-        pen.text_within(&[&words, short], at, style, room);
+        pen.text_within(&[&text, short], at, style, available);
     }
 
-    fn state(&self, state: State, rect: Rect, pen: &mut Pen) {
+    fn paint_state(&self, state: State, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
-        let is_lit = self.current == Some(state);
-        let (ground, edge) = if is_lit {
+        let is_current = self.current == Some(state);
+        let (background, edge) = if is_current {
             (Tone::Mark, Stroke::new(Tone::Ink, 0.17 * unit))
         } else {
             (Tone::Paper, Stroke::new(Tone::Muted, 1.2).faded(0.7))
         };
         pen.list
-            .rect(rect, 0.9 * unit, Some(ground.into()), Some(edge));
-        let mut room = rect.inset(0.35 * unit, 0.3 * unit);
+            .rect(rect, 0.9 * unit, Some(background.into()), Some(edge));
+        let mut available = rect.inset(0.35 * unit, 0.3 * unit);
         if state == Open && pen.shows("countdown") {
-            let radius = (room.height / 2.0 - 2.0)
-                .min(room.width * 0.2)
+            let radius = (available.height / 2.0 - 2.0)
+                .min(available.width * 0.2)
                 .max(1.6 * unit);
-            let (rest, dial) = room.split_right(2.0 * radius + 0.4 * unit);
-            self.countdown(dial.center(), radius, pen);
-            room = rest;
+            let (rest, dial) = available.split_right(2.0 * radius + 0.4 * unit);
+            self.paint_countdown(dial.center(), radius, pen);
+            available = rest;
         }
         let probes = format!("{} probes pass", self.rules.probes);
         let (name, meaning) = match state {
@@ -335,48 +350,57 @@ impl Machine {
             HalfOpen => ("Half-open", [&*probes, "Probes pass"]),
         };
         let styled = |style: TextStyle| {
-            if is_lit {
-                style.centered().on(ground)
+            if is_current {
+                style.centered().on(background)
             } else {
                 style.centered()
             }
         };
         let is_crowd = self.clients > 1;
-        let has_meaning = !is_crowd || room.height > 4.9 * unit;
+        let has_meaning = !is_crowd || available.height > 4.9 * unit;
         let height = 1.4 + 1.2 * f32::from(has_meaning) + 2.0 * f32::from(is_crowd);
-        let mut at = room.center().moved(0.0, (0.7 - height / 2.0) * unit);
+        let mut at = available.center().moved(0.0, (0.7 - height / 2.0) * unit);
         pen.text(name, at, styled(pen.scaled(1.2, Tone::Ink).bold()));
         if has_meaning {
             at.y += 1.3 * unit;
             let style = styled(pen.small(Tone::Muted));
-            pen.text_within(&[meaning[0], meaning[1], ""], at, style, room.width);
+            pen.text_within(&[meaning[0], meaning[1], ""], at, style, available.width);
         }
         if is_crowd {
             let count = self.count(state);
             let clients = self.clients;
             let wordings = [&*format!("{count} of {clients}"), &count.to_string()];
             let style = styled(pen.body(Tone::Ink).bold());
-            pen.text_within(&wordings, at.moved(0.0, 1.25 * unit), style, room.width);
-            let bar = Rect::around(at.moved(0.0, 2.25 * unit), room.width * 0.4, 0.2 * unit);
+            pen.text_within(
+                &wordings,
+                at.moved(0.0, 1.25 * unit),
+                style,
+                available.width,
+            );
+            let bar = Rect::around(
+                at.moved(0.0, 2.25 * unit),
+                available.width * 0.4,
+                0.2 * unit,
+            );
             pen.list
                 .rect(bar.inset(-1.5, -1.5), 4.0, Some(Tone::Paper.into()), None);
             pen.bar(bar, count as f32 / clients as f32, tone(state));
         }
     }
 
-    /// The reset timeout running down; its whole length while no breaker is open.
-    fn countdown(&self, center: Point, radius: f32, pen: &mut Pen) {
-        let whole = self.rules.recovery;
+    /// Draws the time left of the reset timeout, or its full length while no breaker is open.
+    fn paint_countdown(&self, center: Point, radius: f32, pen: &mut Pen) {
+        let timeout = self.rules.recovery;
         pen.list
             .circles([center], radius, Some(Tone::Paper.into()), None);
-        let left = self.remaining.unwrap_or_default().as_secs_f64() / whole.as_secs_f64();
+        let left = self.remaining.unwrap_or_default().as_secs_f64() / timeout.as_secs_f64();
         pen.timer(center, radius - 0.25 * pen.unit, left as f32, Tone::Ink);
         let style = match self.remaining {
             Some(_) => pen.scaled(radius * 0.45 / pen.unit, Tone::Ink).bold(),
             None => pen.small(Tone::Muted),
         };
         pen.text(
-            &seconds(self.remaining.unwrap_or(whole)),
+            &seconds(self.remaining.unwrap_or(timeout)),
             center,
             style.centered(),
         );
@@ -393,7 +417,7 @@ fn bend(corner: Point, (from, to): (Point, Point), radius: f32) -> [Point; 6] {
     })
 }
 
-fn exactly(span: Span) -> String {
+fn format_exact(span: Span) -> String {
     let mut text = String::new();
     push_moment(&mut text, span.as_nanos(), 2);
     text

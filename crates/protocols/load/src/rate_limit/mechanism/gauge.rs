@@ -1,4 +1,4 @@
-//! The state of one limiter: a bucket with its tokens or queue, or a window with its count.
+//! Draws the state of one limiter: a bucket with its tokens or queue, or a window with its count.
 
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Span, Time};
@@ -6,7 +6,7 @@ use faultline_view::Tone;
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
 
-use super::{PASSED, TOKEN, window_words};
+use super::{PASSED, TOKEN, window_label};
 use crate::rate_limit::limiter::{Algorithm, Decision};
 use crate::rate_limit::process::SERVER;
 use crate::rate_limit::{RateLimit, server};
@@ -60,7 +60,7 @@ impl Gauge {
                 gauge.count = format!("{} of {capacity} tokens", level as u32);
                 gauge.next = ["bucket is full", "full"].map(str::to_owned);
                 if level < f64::from(capacity) {
-                    gauge.wait(
+                    gauge.set_countdown(
                         ["next token", "+1"],
                         (1.0 - level % 1.0) * interval,
                         interval,
@@ -73,7 +73,7 @@ impl Gauge {
                 gauge.count = format!("{waiting} waiting");
                 gauge.next = ["nothing to drain", "empty"].map(str::to_owned);
                 if waiting > 0.0 {
-                    gauge.wait(
+                    gauge.set_countdown(
                         ["next leaves", "next"],
                         (level - waiting) * interval,
                         interval,
@@ -81,7 +81,7 @@ impl Gauge {
                 }
             }
             Algorithm::FixedWindow => {
-                gauge.wait(
+                gauge.set_countdown(
                     ["window resets", "reset"],
                     to_boundary.as_secs_f64(),
                     length,
@@ -94,7 +94,11 @@ impl Gauge {
                 gauge.count = format!("{level:.0} of {capacity} logged");
                 gauge.next = ["log is empty", "empty"].map(str::to_owned);
                 if let Some(left) = gauge.time_left.first() {
-                    gauge.wait(["oldest expires", "−1"], f64::from(*left) * length, length);
+                    gauge.set_countdown(
+                        ["oldest expires", "−1"],
+                        f64::from(*left) * length,
+                        length,
+                    );
                 }
             }
             Algorithm::SlidingCounter => {
@@ -115,17 +119,17 @@ impl Gauge {
             }
             Algorithm::Custom => {
                 gauge.count = format!("{level:.0} passed");
-                let window = window_words(settings);
+                let window = window_label(settings);
                 gauge.next = [format!("in the last {window}"), format!("in {window}")];
             }
         }
         gauge
     }
 
-    fn wait(&mut self, what: [&str; 2], left: f64, whole: f64) {
-        let decimals = if whole < 1.0 { 2 } else { 1 };
-        self.next = what.map(|what| format!("{what} in {left:.decimals$} s"));
-        self.timer = Some((left / whole) as f32);
+    fn set_countdown(&mut self, events: [&str; 2], left: f64, total: f64) {
+        let decimals = if total < 1.0 { 2 } else { 1 };
+        self.next = events.map(|events| format!("{events} in {left:.decimals$} s"));
+        self.timer = Some((left / total) as f32);
     }
 
     pub fn describe(&self) -> String {
@@ -136,32 +140,32 @@ impl Gauge {
     pub fn paint(&self, cell: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let is_tall = cell.height >= unit * 6.6;
-        let (vessel, count, next) = if is_tall {
+        let (container, count, next) = if is_tall {
             let height = (cell.height - unit * 3.2)
                 .min(cell.width * 0.56)
                 .min(unit * 9.0);
-            let vessel = Rect::around(cell.center(), height * 0.75, height / 2.0);
+            let container = Rect::around(cell.center(), height * 0.75, height / 2.0);
             let line = |y: f32| Rect::new(cell.x, y, cell.width, unit * 1.4);
             (
-                vessel,
-                line(vessel.bottom() + unit * 0.3),
-                line(vessel.y - unit * 1.6),
+                container,
+                line(container.bottom() + unit * 0.3),
+                line(container.y - unit * 1.6),
             )
         } else {
             let width = (cell.height * 1.4).min(cell.width - unit * 7.3);
-            let (vessel, words) = cell.split_left(width);
-            let vessel = Rect::around(
-                vessel.center(),
+            let (container, text) = cell.split_left(width);
+            let container = Rect::around(
+                container.center(),
                 width / 2.0,
                 (cell.height / 2.0).min(width * 0.36),
             );
-            let x = words.x + unit * 0.4;
+            let x = text.x + unit * 0.4;
             let y = cell.center().y;
-            let width = words.width - unit * 0.2;
+            let width = text.width - unit * 0.2;
             let line = |y: f32| Rect::new(x, y, width, unit * 1.15);
-            (vessel, line(y - unit * 1.15), line(y))
+            (container, line(y - unit * 1.15), line(y))
         };
-        self.paint_vessel(vessel, pen);
+        self.paint_container(container, pen);
 
         let style = pen
             .scaled(if is_tall { 1.05 } else { 0.0 }, Tone::Ink)
@@ -174,7 +178,7 @@ impl Gauge {
         let bare = self.count.rsplit_once(' ').map_or("", |(bare, _)| bare);
         pen.text_within(&[&self.count, bare], at, style, count.width);
 
-        let quiet = pen.small(Tone::Muted);
+        let muted = pen.small(Tone::Muted);
         let indent = if self.timer.is_some() {
             unit * 1.25
         } else {
@@ -183,8 +187,8 @@ impl Gauge {
         let mut wordings = self
             .next
             .iter()
-            .map(|words| (words, quiet.width(words) + indent));
-        let Some((words, width)) = wordings.find(|(_, width)| *width <= next.width) else {
+            .map(|text| (text, muted.width(text) + indent));
+        let Some((text, width)) = wordings.find(|(_, width)| *width <= next.width) else {
             return;
         };
         let margin = if is_tall {
@@ -201,10 +205,10 @@ impl Gauge {
                     .circles([center], unit * 0.22, Some(TOKEN.area().into()), None);
             }
         }
-        pen.text(words, at.moved(indent, 0.0), quiet);
+        pen.text(text, at.moved(indent, 0.0), muted);
     }
 
-    fn paint_vessel(&self, rect: Rect, pen: &mut Pen) {
+    fn paint_container(&self, rect: Rect, pen: &mut Pen) {
         let edge = pen.outline(Tone::Ink);
         let inside = match self.algorithm {
             Algorithm::Custom => return self.paint_verdict(rect, pen),
@@ -249,13 +253,13 @@ impl Gauge {
                 _ => {}
             };
             // A partly earned token, or the previous window's share, is drawn faint.
-            let whole = match self.algorithm {
+            let solid = match self.algorithm {
                 Algorithm::SlidingCounter => libm::roundf(self.level - self.carried),
                 Algorithm::SlidingLog => 0.0,
                 _ => libm::floorf(self.level),
             };
             fill(self.level, Paint::new(tone, 0.35));
-            fill(whole, tone.into());
+            fill(solid, tone.into());
             if let Some(left) = self.time_left.get(index) {
                 pen.list
                     .sectors(center, 0.0, radius, [(0.0, *left)], tone.into());
@@ -270,7 +274,7 @@ impl Gauge {
     /// Draws the limiter's latest decision. That is all there is to show for a learner's program,
     /// whose state is not visible.
     fn paint_verdict(&self, rect: Rect, pen: &mut Pen) {
-        let (words, tone) = match self.verdict {
+        let (label, tone) = match self.verdict {
             Some(true) => ("allow", PASSED),
             Some(false) => ("reject", Tone::Bad),
             None => ("idle", Tone::Muted),
@@ -282,7 +286,7 @@ impl Gauge {
             .scaled(rect.width / pen.unit * 0.2, tone)
             .bold()
             .centered();
-        pen.text_within(&[words], rect.center(), style, rect.width);
+        pen.text_within(&[label], rect.center(), style, rect.width);
     }
 }
 

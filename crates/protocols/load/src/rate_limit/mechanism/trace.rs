@@ -1,4 +1,4 @@
-//! Each client's 200s and 429s on a time axis, beneath the level of its limiter.
+//! Draws each client's 200s and 429s on a time axis, beneath the level of its limiter.
 
 use faultline_runtime::Scene;
 use faultline_sim::NodeId;
@@ -14,15 +14,15 @@ use crate::rate_limit::process::SERVER;
 use crate::rate_limit::{RateLimit, client_title};
 
 /// The axis spans this many windows, within these bounds in seconds.
-const WINDOWS: f64 = 2.4;
-const SPAN: (f64, f64) = (0.5, 30.0);
+const AXIS_WINDOWS: f64 = 2.4;
+const AXIS_SECONDS: (f64, f64) = (0.5, 30.0);
 /// The share of the axis that lies ahead of the present.
-const AHEAD: f64 = 0.12;
+const FUTURE_SHARE: f64 = 0.12;
 /// A fixed window's axis ends this many windows after the next boundary.
-const BEYOND_BOUNDARY: f64 = 0.25;
+const WINDOWS_PAST_BOUNDARY: f64 = 0.25;
 /// The share of each fixed window during which the axis scrolls to bring the next boundary into
 /// view.
-const SLIDE: f64 = 0.25;
+const SCROLL_SHARE: f64 = 0.25;
 
 /// The stretch of time that is shown, in seconds on the server's clock.
 pub struct Axis {
@@ -42,17 +42,17 @@ impl Axis {
         let now = run.clock_of(SERVER).as_secs_f64();
         let window = settings.quota.window();
         let gap = settings.good_every.min(settings.bad_every).as_secs_f64();
-        let span = (window.as_secs_f64() * WINDOWS).clamp(SPAN.0, SPAN.1);
+        let span = (window.as_secs_f64() * AXIS_WINDOWS).clamp(AXIS_SECONDS.0, AXIS_SECONDS.1);
         let span = span.min(gap * REQUESTS_MAX);
         let windows = span / window.as_secs_f64();
         // The axis stands still for most of a fixed window, so that the present moves towards its end.
         let end = if settings.algorithm == Algorithm::FixedWindow && (2.0..3.0).contains(&windows) {
             let elapsed = now / window.as_secs_f64();
-            let whole = libm::floor(elapsed);
-            let slid = ((elapsed - whole) / SLIDE).min(1.0);
-            (whole + slid + BEYOND_BOUNDARY) * window.as_secs_f64()
+            let full_windows = libm::floor(elapsed);
+            let scrolled = ((elapsed - full_windows) / SCROLL_SHARE).min(1.0);
+            (full_windows + scrolled + WINDOWS_PAST_BOUNDARY) * window.as_secs_f64()
         } else {
-            now + span * AHEAD
+            now + span * FUTURE_SHARE
         };
         Self {
             from: (end - span).max(run.system.traced_from.as_secs_f64()),
@@ -82,10 +82,10 @@ impl Axis {
     /// Draws the ticks beneath a plot, the present, and the windows that the algorithm counts in.
     fn paint(&self, plot: Rect, pen: &mut Pen) {
         let unit = pen.unit;
-        let quiet = pen.small(Tone::Muted);
-        let upright = |x: f32| (Point::new(x, plot.y), Point::new(x, plot.bottom()));
+        let muted = pen.small(Tone::Muted);
+        let vertical = |x: f32| (Point::new(x, plot.y), Point::new(x, plot.bottom()));
         let now = self.x(self.now, plot);
-        let has_room = self.pixels(self.window, plot) >= unit * 0.5;
+        let windows_fit = self.pixels(self.window, plot) >= unit * 0.5;
         let mut heading = "";
         if let Algorithm::SlidingLog | Algorithm::SlidingCounter = self.algorithm {
             let x = self.x(self.now - self.window, plot);
@@ -97,7 +97,7 @@ impl Axis {
             let right = now.max(plot.x + style.width(heading));
             pen.text(heading, Point::new(right, plot.y - unit * 0.6), style);
         }
-        if has_room
+        if windows_fit
             && matches!(
                 self.algorithm,
                 Algorithm::FixedWindow | Algorithm::SlidingCounter
@@ -109,35 +109,35 @@ impl Axis {
                 .collect();
             let stroke = Stroke::new(Tone::Ink, 1.3).dashed(Dash::Dashed);
             pen.list
-                .segments(places.iter().map(|x| upright(*x)), stroke);
+                .segments(places.iter().map(|x| vertical(*x)), stroke);
             let style = pen.small(Tone::Ink).centered();
             let pitch = self.pixels(self.window, plot);
             let mut wordings = ["window boundary", "boundary"].into_iter();
-            let words = wordings.find(|words| style.width(words) + unit * 1.0 <= pitch);
-            let words = words.filter(|_| heading.is_empty()).unwrap_or_default();
-            let reach = style.width(words) / 2.0;
+            let text = wordings.find(|text| style.width(text) + unit * 1.0 <= pitch);
+            let text = text.filter(|_| heading.is_empty()).unwrap_or_default();
+            let half_width = style.width(text) / 2.0;
             let y = plot.y - unit * 0.6;
-            let (past, coming) = places.split_at(places.partition_point(|x| *x <= now));
+            let (past, future) = places.split_at(places.partition_point(|x| *x <= now));
             let mut free_from = plot.x;
-            for x in past.iter().filter(|x| *x + reach <= plot.right()) {
-                free_from = pen.text(words, Point::new(*x, y), style).right() + unit * 0.5;
+            for x in past.iter().filter(|x| *x + half_width <= plot.right()) {
+                free_from = pen.text(text, Point::new(*x, y), style).right() + unit * 0.5;
             }
-            if let Some(&next) = coming.first().filter(|_| !words.is_empty()) {
+            if let Some(&next) = future.first().filter(|_| !text.is_empty()) {
                 let left = Rect::new(now, plot.y, next - now, plot.height);
                 pen.list
                     .rect(left, 0.0, Some(Paint::new(Tone::Muted, 0.1)), None);
                 let style = style.bold();
-                for words in ["next boundary", "next"] {
-                    let reach = style.width(words) / 2.0;
-                    let x = next.min(plot.right() - reach);
-                    if x - reach >= free_from {
-                        pen.text(words, Point::new(x, y), style);
+                for text in ["next boundary", "next"] {
+                    let half_width = style.width(text) / 2.0;
+                    let x = next.min(plot.right() - half_width);
+                    if x - half_width >= free_from {
+                        pen.text(text, Point::new(x, y), style);
                         break;
                     }
                 }
             }
         }
-        let (top, foot) = upright(now);
+        let (top, foot) = vertical(now);
         pen.list.segments(
             [(top, foot.moved(0.0, 3.0))],
             Stroke::new(Tone::Muted, 1.6).faded(0.7),
@@ -154,11 +154,11 @@ impl Axis {
                 [(foot, foot.moved(0.0, 3.0))],
                 Stroke::new(Tone::Muted, 1.0),
             );
-            let words = format!("{} s", libm::round(at * 1e3) / 1e3);
-            let reach = quiet.width(&words) / 2.0;
-            let is_clear = (foot.x - x).abs() >= reach + present.width / 2.0 + 2.0;
-            if is_clear && foot.x + reach <= plot.right() {
-                pen.text(&words, foot.moved(0.0, unit * 0.8), quiet.centered());
+            let text = format!("{} s", libm::round(at * 1e3) / 1e3);
+            let half_width = muted.width(&text) / 2.0;
+            let is_clear = (foot.x - x).abs() >= half_width + present.width / 2.0 + 2.0;
+            if is_clear && foot.x + half_width <= plot.right() {
+                pen.text(&text, foot.moved(0.0, unit * 0.8), muted.centered());
             }
         }
     }
@@ -266,7 +266,7 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
         if has_level {
             let level = level.inset(0.0, level.height * 0.1);
             trace.paint_level(axis, level, pen);
-            let words = match axis.algorithm {
+            let text = match axis.algorithm {
                 Algorithm::TokenBucket => "tokens",
                 Algorithm::LeakyBucket => "queue",
                 Algorithm::Custom if axis.window == 1.0 => "last 1 s",
@@ -274,7 +274,7 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
                 _ => "count",
             };
             pen.text(
-                words,
+                text,
                 label(level.center().y),
                 pen.small(Tone::Muted).right(),
             );
@@ -319,9 +319,9 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
     pen.reserve(area);
 }
 
-/// A badge for each response; those too close to tell apart are counted together, and stacked up
-/// if there is headroom. The bins divide the windows evenly, so that no count straddles a boundary
-/// or changes as the axis scrolls.
+/// Draws a badge for each response. Responses too close to tell apart are binned and drawn as a
+/// count, with their badges stacked above it if there is headroom. The bins divide the windows
+/// evenly, so that no count straddles a boundary or changes as the axis scrolls.
 fn paint_responses(
     times: &[f64],
     axis: &Axis,
@@ -332,13 +332,13 @@ fn paint_responses(
 ) {
     let y = track.center().y;
     let style = pen.small(tone).bold().centered();
-    let least = style.width("×12") + 5.0;
-    let bin = match axis.pixels(axis.window, track) / least {
+    let min_bin_width = style.width("×12") + 5.0;
+    let bin = match axis.pixels(axis.window, track) / min_bin_width {
         bins @ 1.0.. => axis.window / f64::from(libm::floorf(bins)),
         bins => axis.window * f64::from(libm::ceilf(1.0 / bins)),
     };
     let radius = (track.height * 0.38)
-        .min(least * 0.3)
+        .min(min_bin_width * 0.3)
         .min(axis.pixels(axis.gap, track) * 0.56)
         .max(4.0);
     let rule = (track.at(0.0, 0.5), track.at(1.0, 0.5));
@@ -363,15 +363,15 @@ fn paint_responses(
             counts.push((x, group.len()));
         }
     }
-    counts.retain(|(x, _)| x + least * 0.3 <= track.right());
+    counts.retain(|(x, _)| x + min_bin_width * 0.3 <= track.right());
     for x in singles {
         pen.badge(Point::new(x, y), radius, badge, tone);
     }
     for (x, count) in counts {
-        let words = format!("{}{count}", if count < 100 { "×" } else { "" });
+        let text = format!("{}{count}", if count < 100 { "×" } else { "" });
         let pill = Rect::around(
             Point::new(x, y),
-            style.width(&words) / 2.0 + 2.0,
+            style.width(&text) / 2.0 + 2.0,
             style.size * 0.58,
         );
         if pen.is_marked(&format!("{count} {status}")) {
@@ -381,7 +381,7 @@ fn paint_responses(
         let (fill, edge) = (Tone::Paper.into(), Stroke::new(tone, 1.5));
         pen.list
             .rect(pill, style.size * 0.45, Some(fill), Some(edge));
-        pen.text(&words, pill.center(), style);
+        pen.text(&text, pill.center(), style);
         let pitch = (headroom / (count as f32).max(axis.capacity as f32)).min(radius * 2.4);
         for place in (0..count).filter(|_| pitch >= 7.0) {
             let at = Point::new(x, pill.y - 1.0 - (place as f32 + 0.5) * pitch);

@@ -6,13 +6,13 @@ use faultline_runtime::testing::{expect_said, illegible, seek};
 use super::run;
 use crate::testing::mechanism_on_a_phone;
 
-pub fn expect_described(lab: &Lab, words: &str) {
+pub fn expect_described(lab: &Lab, phrase: &str) {
     let sentences = lab.view().mechanism.describe().join(" ");
-    assert!(sentences.contains(words), "no {words:?} in {sentences}");
+    assert!(sentences.contains(phrase), "no {phrase:?} in {sentences}");
 }
 
-/// Parameters and commands.
-const STATES: [(&str, &str); 9] = [
+/// The parameters and commands of each run whose diagram is checked for legibility.
+const SCENARIOS: [(&str, &str); 9] = [
     ("burst=10", "5s crash server"),
     ("algorithm=leaky-bucket burst=200", "5s pause server"),
     (
@@ -38,7 +38,7 @@ const STATES: [(&str, &str); 9] = [
         "",
     ),
 ];
-const QUIET: &str = "good_every=60s bad_every=60s";
+const LOW_TRAFFIC: &str = "good_every=60s bad_every=60s";
 
 #[test]
 fn the_good_user_can_be_left_out_of_any_picture() {
@@ -57,7 +57,7 @@ fn the_good_user_can_be_left_out_of_any_picture() {
 
 #[test]
 fn a_burst_empties_the_bucket_and_it_refills() {
-    let mut lab = run(QUIET, "1s burst bad", "1001ms");
+    let mut lab = run(LOW_TRAFFIC, "1s burst bad", "1001ms");
     assert_eq!(lab.view().cluster.messages.len(), 12);
     expect_described(&lab, "For the greedy user: 5 of 5 tokens, bucket is full.");
     seek(&mut lab, "1100ms");
@@ -72,7 +72,7 @@ fn a_burst_empties_the_bucket_and_it_refills() {
 
 #[test]
 fn each_algorithm_shows_its_own_state() {
-    for (algorithm, words) in [
+    for (algorithm, phrase) in [
         ("fixed-window", "0 of 5 used, window resets in 0.8 s"),
         ("sliding-log", "5 of 5 logged, oldest expires in 0.3 s"),
         (
@@ -83,32 +83,32 @@ fn each_algorithm_shows_its_own_state() {
         // The fifth request has yet to leave the queue.
         ("leaky-bucket", "4 passed and 7 got a 429"),
     ] {
-        let set = format!("{QUIET} algorithm={algorithm}");
-        expect_described(&run(&set, "1500ms burst bad", "2200ms"), words);
+        let set = format!("{LOW_TRAFFIC} algorithm={algorithm}");
+        expect_described(&run(&set, "1500ms burst bad", "2200ms"), phrase);
     }
 }
 
 #[test]
 fn a_leaky_bucket_is_not_said_to_pass_a_burst_at_once() {
-    let set = format!("{QUIET} algorithm=leaky-bucket");
+    let set = format!("{LOW_TRAFFIC} algorithm=leaky-bucket");
     expect_said(&run(&set, "1500ms burst bad", "2200ms"), &["5 accepted"]);
 }
 
 #[test]
 fn the_mechanism_is_legible_in_every_state() {
-    let mut faults = Vec::new();
-    for (set, commands) in STATES {
+    let mut problems = Vec::new();
+    for (set, commands) in SCENARIOS {
         let mut lab = run(set, commands, "0s");
         for at in ["0s", "1003ms", "3051ms", "7777ms"] {
             seek(&mut lab, at);
-            faults.extend(
+            problems.extend(
                 illegible(&lab)
                     .iter()
-                    .map(|fault| format!("{set}, {fault}")),
+                    .map(|problem| format!("{set}, {problem}")),
             );
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! The registry's table, in which each entry runs out unless a heartbeat renews it.
+//! Draws the registry's table, in which each entry counts down to its expiry unless a heartbeat
+//! renews it.
 
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Span};
@@ -12,9 +13,9 @@ use crate::registry::process::{REGISTRY, name};
 use crate::registry::{Registry, entries};
 
 /// An entry is overdue after this many heartbeat periods of silence.
-const OVERDUE: f64 = 1.25;
+const OVERDUE_PERIODS: f64 = 1.25;
 /// The text alternative names this many entries.
-const DESCRIBED: usize = 8;
+const DESCRIBED_ENTRIES_MAX: usize = 8;
 
 struct Row {
     node: NodeId,
@@ -34,7 +35,7 @@ impl Entries {
     pub fn of(run: &Scene<Registry>) -> Self {
         let settings = run.config();
         let now = run.clock_of(REGISTRY);
-        let overdue = settings.heartbeat_every.scaled(OVERDUE);
+        let overdue = settings.heartbeat_every.scaled(OVERDUE_PERIODS);
         let row = |node| {
             let seen = entries(run).get(&node);
             Row {
@@ -68,10 +69,10 @@ impl Entries {
             ),
             (false, false, "sends no heartbeats, so it is not listed."),
         ];
-        let found = cases.into_iter().find_map(|(runs, listed, words)| {
+        let found = cases.into_iter().find_map(|(runs, listed, predicate)| {
             let mut rows = self.rows.iter();
             let row = rows.find(|row| (row.runs, row.left.is_some()) == (runs, listed))?;
-            Some(format!("Node {} {words}", row.node.0))
+            Some(format!("Node {} {predicate}", row.node.0))
         });
         found.unwrap_or_else(|| {
             if has_heartbeats {
@@ -95,7 +96,7 @@ impl Entries {
             listed.clone().count(),
             self.len()
         );
-        let entries = listed.take(DESCRIBED).map(|(node, left)| {
+        let entries = listed.take(DESCRIBED_ENTRIES_MAX).map(|(node, left)| {
             format!("The entry of {} expires in {}.", name(node), seconds(left))
         });
         [self.caption(true), count]
@@ -108,8 +109,8 @@ impl Entries {
     fn row_rects(&self, body: Rect, unit: f32) -> Option<Vec<Rect>> {
         let pitch = (body.height / self.len() as f32).min(2.8 * unit);
         let rect = |index: usize| {
-            let whole = Rect::new(body.x, body.y + index as f32 * pitch, body.width, pitch);
-            whole.inset(0.0, pitch * 0.06)
+            let row = Rect::new(body.x, body.y + index as f32 * pitch, body.width, pitch);
+            row.inset(0.0, pitch * 0.06)
         };
         (pitch >= 1.35 * unit).then(|| (0..self.len()).map(rect).collect())
     }
@@ -129,18 +130,23 @@ impl Entries {
         if pen.shows("timers") {
             let long = format!("time left (TTL {} s)", self.ttl.as_secs_f64());
             let style = pen.small(Tone::Muted).right();
-            let room = header.width - 4.8 * unit;
-            pen.text_within(&[&long, "time left"], header.at(1.0, 0.45), style, room);
+            let available_width = header.width - 4.8 * unit;
+            pen.text_within(
+                &[&long, "time left"],
+                header.at(1.0, 0.45),
+                style,
+                available_width,
+            );
         }
         let Some(rects) = self.row_rects(body, unit) else {
-            return self.dials(body, pen);
+            return self.paint_dials(body, pen);
         };
         for (row, rect) in self.rows.iter().zip(rects) {
-            self.row(row, rect, pen);
+            self.paint_row(row, rect, pen);
         }
     }
 
-    fn row(&self, row: &Row, rect: Rect, pen: &mut Pen) {
+    fn paint_row(&self, row: &Row, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let inner = rect.inset(0.4 * pen.unit, 0.0);
         let (start, end) = (inner.at(0.0, 0.5), inner.at(1.0, 0.5));
@@ -149,15 +155,15 @@ impl Entries {
                 .dashed(Dash::Dashed)
                 .faded(0.5);
             pen.list.rect(rect, 0.35 * unit, None, Some(edge));
-            let words = format!("no entry for {}", name(row.node));
+            let label = format!("no entry for {}", name(row.node));
             let style = pen.small(Tone::Muted);
-            return pen.text_within(&[&words, "no entry"], start, style, inner.width);
+            return pen.text_within(&[&label, "no entry"], start, style, inner.width);
         };
         let tone = row.tone();
-        let drains = pen.shows("timers");
-        let ground = Paint::new(tone, if drains { 0.04 } else { 0.12 });
-        pen.list.rect(rect, 0.35 * unit, Some(ground), None);
-        if drains {
+        let shows_ttl_bar = pen.shows("timers");
+        let background = Paint::new(tone, if shows_ttl_bar { 0.04 } else { 0.12 });
+        pen.list.rect(rect, 0.35 * unit, Some(background), None);
+        if shows_ttl_bar {
             let bar = rect.split_left(rect.width * self.share_left(row)).0;
             let edge = bar.split_bottom(0.2 * unit).1;
             pen.list.rect(bar, 2.0, Some(Paint::new(tone, 0.12)), None);
@@ -166,7 +172,7 @@ impl Entries {
         let style = pen.body(Tone::Ink).bold();
         pen.text(&name(row.node), start, style);
         let address = format!("localhost:{}", port(row.node));
-        let (wordings, words) = if row.is_overdue {
+        let (wordings, status_style) = if row.is_overdue {
             (["no heartbeat", "silent", ""], pen.small(Tone::Bad))
         } else {
             ([&*address, &address[9..], ""], pen.small(Tone::Muted))
@@ -174,7 +180,7 @@ impl Entries {
         pen.text_within(
             &wordings,
             start.moved(4.2 * unit, 0.0),
-            words,
+            status_style,
             (inner.width - 7.6 * unit).max(0.0),
         );
         if pen.shows("ttl") {
@@ -184,7 +190,7 @@ impl Entries {
 
     /// Draws a dial for each entry, in node order. It is used when there are too many entries for
     /// rows.
-    fn dials(&self, body: Rect, pen: &mut Pen) {
+    fn paint_dials(&self, body: Rect, pen: &mut Pen) {
         let rows = (self.len() as f32 * body.height / body.width.max(1.0)).sqrt();
         let rows = (rows.ceil() as usize).max(1);
         let columns = self.len().div_ceil(rows) as f32;

@@ -1,4 +1,4 @@
-//! The server's disk: the requests that it has executed, and its deduplication table.
+//! Draws the server's disk: the requests that it has executed, and its deduplication table.
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::{counted, grouped};
@@ -19,8 +19,8 @@ pub(super) struct Storage {
     executed: usize,
     /// The latest executions, oldest first, and whether each repeats an earlier one.
     executions: Vec<(RequestId, bool)>,
-    /// None if the server keeps no table.
-    kept: Option<usize>,
+    /// How many entries the deduplication table has; none if the server keeps no table.
+    table_size: Option<usize>,
     /// The table's latest entries, oldest first, each with a note on its state.
     entries: Vec<(Receipt, String)>,
     /// The entry that answered the latest request.
@@ -41,8 +41,8 @@ impl Storage {
             _ => None,
         });
         let mut entries: Vec<Receipt> = Vec::new();
-        for kept in store.kept.values() {
-            entries.extend(kept.iter().rev().take(ENTRIES_MAX));
+        for receipts in store.kept.values() {
+            entries.extend(receipts.iter().rev().take(ENTRIES_MAX));
         }
         entries.sort_unstable_by_key(|receipt| match settings.keep {
             // With one entry for each client, sort by client so that the rows do not move.
@@ -62,7 +62,7 @@ impl Storage {
         Self {
             executed,
             executions: latest.map(execution).collect(),
-            kept: (settings.semantics != Semantics::AtLeastOnce).then(|| store.kept()),
+            table_size: (settings.semantics != Semantics::AtLeastOnce).then(|| store.kept()),
             entries: entries.into_iter().map(note).collect(),
             hit,
             is_keyed_by_client: settings.dedup == Dedup::ClientAndSequence,
@@ -70,9 +70,9 @@ impl Storage {
     }
 
     pub fn describe(&self) -> String {
-        let table = match self.kept {
+        let table = match self.table_size {
             None => "it keeps no deduplication table".into(),
-            Some(kept) => format!("its deduplication table holds {}", entries(kept)),
+            Some(size) => format!("its deduplication table holds {}", entries(size)),
         };
         format!(
             "The server's count of executions is {}, and {table}.",
@@ -86,7 +86,7 @@ impl Storage {
         pen.reserve(panel);
         let inner = panel.inset(0.8 * unit, 0.5 * unit);
         if !pen.shows("table") {
-            return self.executions(inner, pen);
+            return self.paint_executions(inner, pen);
         }
         let (executions, table) = if inner.width > 36.0 * unit {
             let (left, right) = inner.split_left(inner.width * 0.48);
@@ -94,11 +94,11 @@ impl Storage {
         } else {
             inner.split_top((inner.height * 0.36).max(3.7 * unit))
         };
-        self.executions(executions, pen);
-        self.table(table, pen);
+        self.paint_executions(executions, pen);
+        self.paint_table(table, pen);
     }
 
-    fn executions(&self, rect: Rect, pen: &mut Pen) {
+    fn paint_executions(&self, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let (header, body) = rect.split_top(1.6 * unit);
         let count = format!("Executed: {}", grouped(self.executed as u64));
@@ -113,8 +113,8 @@ impl Storage {
             1 => self.executed.min(columns),
             _ => self.executed - all_rows.saturating_sub(rows) * columns,
         };
-        let shown = &self.executions[self.executions.len().saturating_sub(count)..];
-        for (index, (request, is_duplicate)) in shown.iter().enumerate() {
+        let visible = &self.executions[self.executions.len().saturating_sub(count)..];
+        for (index, (request, is_duplicate)) in visible.iter().enumerate() {
             let x = (index % columns) as f32 * pitch;
             let y = (index / columns) as f32 * 1.9 * unit;
             let chip = Rect::new(body.x + x, body.y + y, pitch - 0.25 * unit, 1.6 * unit);
@@ -123,17 +123,17 @@ impl Storage {
             } else {
                 colour(request.client)
             };
-            let words = request.to_string();
-            pen.entry(chip, &[&words, &words[..1]], tone, true);
+            let text = request.to_string();
+            pen.entry(chip, &[&text, &text[..1]], tone, true);
         }
-        if shown.iter().any(|(_, is_duplicate)| *is_duplicate) {
-            let word = pen.text(
+        if visible.iter().any(|(_, is_duplicate)| *is_duplicate) {
+            let legend_text = pen.text(
                 "duplicate",
                 header.at(1.0, 0.45),
                 pen.small(Tone::Bad).right(),
             );
             let key = Rect::around(
-                word.at(0.0, 0.5).moved(-0.7 * unit, 0.0),
+                legend_text.at(0.0, 0.5).moved(-0.7 * unit, 0.0),
                 0.35 * unit,
                 0.35 * unit,
             );
@@ -141,31 +141,36 @@ impl Storage {
         }
     }
 
-    fn table(&self, rect: Rect, pen: &mut Pen) {
+    fn paint_table(&self, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let muted = pen.small(Tone::Muted);
         let (header, rest) = rect.split_top(1.6 * unit);
         let title = pen.body(Tone::Ink).bold();
-        let room = header.width - 5.2 * unit;
+        let available_width = header.width - 5.2 * unit;
         pen.text_within(
             &["Deduplication table", "Dedup table"],
             header.at(0.0, 0.45),
             title,
-            room,
+            available_width,
         );
-        let (heads, body) = rest.split_top(1.4 * unit);
-        let Some(kept) = self.kept else {
+        let (column_headers, body) = rest.split_top(1.4 * unit);
+        let Some(size) = self.table_size else {
             let wordings = ["None: every request is executed.", "None"];
-            return pen.text_within(&wordings, heads.at(0.0, 0.5), muted, heads.width);
+            return pen.text_within(
+                &wordings,
+                column_headers.at(0.0, 0.5),
+                muted,
+                column_headers.width,
+            );
         };
-        pen.text(&entries(kept), header.at(1.0, 0.45), muted.right());
+        pen.text(&entries(size), header.at(1.0, 0.45), muted.right());
         let cell = |row: Rect, column: usize| row.at([0.03, 0.29, 0.47][column], 0.5);
-        for (column, words) in ["Client", "Seq", "Cached reply"].into_iter().enumerate() {
-            pen.text(words, cell(heads, column), muted);
+        for (column, text) in ["Client", "Seq", "Cached reply"].into_iter().enumerate() {
+            pen.text(text, cell(column_headers, column), muted);
         }
         let rows = ((body.height / (1.55 * unit)) as usize).clamp(1, ENTRIES_MAX);
-        let shown = &self.entries[self.entries.len().saturating_sub(rows)..];
-        for (index, (receipt, note)) in shown.iter().enumerate() {
+        let visible = &self.entries[self.entries.len().saturating_sub(rows)..];
+        for (index, (receipt, note)) in visible.iter().enumerate() {
             let corner = Point::new(body.x, body.y + index as f32 * 1.55 * unit);
             let row = Rect::new(corner.x, corner.y, body.width, 1.4 * unit);
             let request = receipt.request;
@@ -182,12 +187,12 @@ impl Storage {
             let style = pen.small(Tone::Ink);
             pen.text(client, cell(row, 0), style.bold());
             pen.text(&reply[1..], cell(row, 1), style.bold());
-            let room = row.width * 0.5 - 3.6 * unit;
+            let available_width = row.width * 0.5 - 3.6 * unit;
             pen.text_within(
                 &[&format!("{reply} done"), &reply],
                 cell(row, 2),
                 style,
-                room,
+                available_width,
             );
             pen.text(note, row.at(0.98, 0.5), style.bold().right());
         }

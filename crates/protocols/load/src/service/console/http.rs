@@ -54,7 +54,7 @@ pub fn read_curl(
     names: Names,
 ) -> Result<(Option<NodeId>, Rpc), CommandError> {
     let first = settings.first_server();
-    let refused = || {
+    let unknown_request = || {
         CommandError(format!(
             "'curl {}' is not known; use curl {url}/health, {url}/stats, {url}/data/user_123 or \
              -X POST {url}/data -d '{{\"key\": \"user_123\", \"value\": \"Alice\"}}'",
@@ -62,13 +62,13 @@ pub fn read_curl(
             url = url(settings.number(first)),
         ))
     };
-    let request = words.request().ok_or_else(refused)?;
-    let is_at = |node: &NodeId| {
+    let request = words.request().ok_or_else(unknown_request)?;
+    let listens_on_port = |node: &NodeId| {
         let port = port(settings.number(*node));
         [port, port + HOST_PORTS].contains(&request.port)
     };
     let mut servers = (first.0..names.0.len() as u32).map(NodeId);
-    let node = servers.find(is_at).ok_or_else(refused)?;
+    let node = servers.find(listens_on_port).ok_or_else(unknown_request)?;
     let rpc = match (&*request.method, request.path.split_once('/')) {
         ("GET", None) if request.path == "health" => Rpc::Health,
         ("GET", None) if request.path == "stats" => Rpc::Stats,
@@ -90,7 +90,7 @@ pub fn read_curl(
                 value: value.into(),
             }
         }
-        _ => return Err(refused()),
+        _ => return Err(unknown_request()),
     };
     Ok((Some(node), rpc))
 }

@@ -1,4 +1,4 @@
-//! The balancer's table of servers, and the one that it picks.
+//! Draws the balancer's table of servers, and marks the server that it picks.
 
 use faultline_runtime::Scene;
 use faultline_view::Tone;
@@ -12,7 +12,7 @@ use crate::service::{Member, Service, balancer, figures};
 
 /// When a lesson highlights the picks, a run of at least this many picks of the same server is
 /// circled.
-const CLUMP_MIN: usize = 3;
+const STREAK_MIN: usize = 3;
 
 /// The balancer's entry for one server.
 pub struct Entry {
@@ -110,13 +110,13 @@ impl Routing {
                 is_out: worker.is_none(),
             }
         };
-        let known = if run.is_down(BALANCER) { &[] } else { members };
+        let listed = if run.is_down(BALANCER) { &[] } else { members };
         Some(Self {
             policy,
             weighting: weighting(run, members, workers),
             is_by_hand,
-            entries: known.iter().enumerate().map(entry).collect(),
-            chosen: chosen.filter(|lane| *lane < known.len()),
+            entries: listed.iter().enumerate().map(entry).collect(),
+            chosen: chosen.filter(|lane| *lane < listed.len()),
             is_next: next.is_some(),
             picks: picks.collect(),
         })
@@ -150,11 +150,11 @@ impl Routing {
     pub fn decision(&self, lanes: &[Lane]) -> Option<String> {
         let chosen = self.chosen?;
         let mut entries = self.entries.iter().enumerate();
-        let rival = entries.position(|(lane, entry)| entry.is_candidate && lane != chosen);
+        let runner_up = entries.position(|(lane, entry)| entry.is_candidate && lane != chosen);
         let name = &lanes[chosen].name;
-        Some(match rival {
+        Some(match runner_up {
             _ if self.is_next => format!("will pick server {name}"),
-            Some(rival) => format!("picked server {name} over {}", lanes[rival].name),
+            Some(runner_up) => format!("picked server {name} over {}", lanes[runner_up].name),
             None => format!("picked server {name}"),
         })
     }
@@ -162,7 +162,10 @@ impl Routing {
     pub fn describe(&self, lanes: &[Lane]) -> Vec<String> {
         let [name, rule, _] = self.wording();
         let mut sentences = vec![format!("{name}: the load balancer picks {rule}.")];
-        sentences.extend(self.decision(lanes).map(|what| format!("It {what}.")));
+        sentences.extend(
+            self.decision(lanes)
+                .map(|decision| format!("It {decision}.")),
+        );
         for (entry, lane) in self.entries.iter().zip(lanes) {
             if let Some([health, _]) = entry.health {
                 let removed = if entry.is_out { " and was removed" } else { "" };
@@ -213,17 +216,17 @@ impl Routing {
         }
     }
 
-    /// The servers that got the latest requests, in order: this is where a policy's pattern shows.
+    /// Draws the servers that got the latest requests, in order, which shows the policy's pattern.
     pub fn paint_picks(&self, lanes: &[Lane], row: Rect, pen: &mut Pen) {
         let label = pen.text("Latest picks", row.at(0.0, 0.5), pen.small(Tone::Muted));
         let left = label.right() + pen.unit * 0.5;
         let pitch = pen.unit * 1.45;
-        let room = ((row.right() - left) / pitch) as usize;
-        let latest = &self.picks[self.picks.len().saturating_sub(room)..];
+        let slots = ((row.right() - left) / pitch) as usize;
+        let latest = &self.picks[self.picks.len().saturating_sub(slots)..];
         let mut start = left;
-        for clump in latest.chunk_by(|pick, next| pick == next) {
-            let width = clump.len() as f32 * pitch;
-            if clump.len() >= CLUMP_MIN && pen.is_marked("Latest picks") {
+        for streak in latest.chunk_by(|pick, next| pick == next) {
+            let width = streak.len() as f32 * pitch;
+            if streak.len() >= STREAK_MIN && pen.is_marked("Latest picks") {
                 let around = Rect::new(start, row.y, width, row.height);
                 let (fill, edge) = (Paint::new(Tone::Mark, 0.35), pen.outline(Tone::Ink));
                 pen.list

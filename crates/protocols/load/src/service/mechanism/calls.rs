@@ -1,4 +1,4 @@
-//! Manual remote procedure calls: the client's timeout, and how each call ended.
+//! Draws manual remote procedure calls: the client's timeout, and how each call ended.
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::seconds;
@@ -28,20 +28,22 @@ impl Exchange {
         let Some(first) = calls.first() else {
             return Self::default();
         };
-        let silent = run.config().latency.scaled(SILENT_LATENCIES);
+        let silence_threshold = run.config().latency.scaled(SILENT_LATENCIES);
         let waited = run.now().since(first.sent);
-        let words = |words: [&str; 3]| words.map(str::to_owned);
+        let owned = |parts: [&str; 3]| parts.map(str::to_owned);
         let outcome = match &first.outcome {
             _ if calls.len() > 1 => tally(&calls),
-            None if waited > silent => words(["silence", &format!("for {}", seconds(waited)), ""]),
-            None => words(["", "no reply yet", ""]),
+            None if waited > silence_threshold => {
+                owned(["silence", &format!("for {}", seconds(waited)), ""])
+            }
+            None => owned(["", "no reply yet", ""]),
             Some((_, None)) => match late_reply(run, first) {
-                Some(_) => words(["silence →", "late reply", ""]),
-                None => words(["silence", "→ timeout", ""]),
+                Some(_) => owned(["silence →", "late reply", ""]),
+                None => owned(["silence", "→ timeout", ""]),
             },
             Some((took, Some(body))) => {
                 let [code, meaning] = status(body);
-                words([code, meaning, &format!("in {}", seconds(*took))])
+                owned([code, meaning, &format!("in {}", seconds(*took))])
             }
         };
         let request = match calls.len() {
@@ -78,10 +80,10 @@ impl Exchange {
         } else {
             Tone::Ink
         };
-        let quiet = pen.scaled(scale, Tone::Muted);
+        let muted = pen.scaled(scale, Tone::Muted);
         let bold = pen.scaled(scale, tone).bold();
-        let [code, meaning, more] = &self.outcome;
-        let needed = bold.width(code) + bold.width(meaning) + unit * 0.6;
+        let [code, meaning, detail] = &self.outcome;
+        let outcome_width = bold.width(code) + bold.width(meaning) + unit * 0.6;
         let mut at = Point::new(within.x, within.y + unit * 0.65);
         if self.request.is_empty() {
             return pen.text_within(
@@ -92,13 +94,18 @@ impl Exchange {
             );
         }
         let is_stacked = within.height >= unit * 2.4;
-        let room = within.width - if is_stacked { 0.0 } else { needed + unit * 0.5 };
+        let available_width = within.width
+            - if is_stacked {
+                0.0
+            } else {
+                outcome_width + unit * 0.5
+            };
         let verb = self.request.split(' ').next().unwrap_or_default();
         let without_value = self.request.split(" = ").next().unwrap_or_default();
         let request = [&self.request, without_value, verb]
             .into_iter()
-            .find(|words| quiet.width(words) <= room);
-        let label = pen.text(request.unwrap_or_default(), at, quiet);
+            .find(|text| muted.width(text) <= available_width);
+        let label = pen.text(request.unwrap_or_default(), at, muted);
         if is_stacked {
             at.y += bold.size * 1.3
         } else {
@@ -106,9 +113,13 @@ impl Exchange {
         }
         // Leave out a value that is too long to fit, since the server's memory beneath shows it
         // too.
-        let meaning = if needed <= within.width { meaning } else { "" };
+        let meaning = if outcome_width <= within.width {
+            meaning
+        } else {
+            ""
+        };
         let at = phrase(pen, &[(code, bold), (meaning, bold)], at);
-        pen.text_within(&[more, ""], at, quiet, within.right() - at.x);
+        pen.text_within(&[detail, ""], at, muted, within.right() - at.x);
     }
 }
 
@@ -132,10 +143,10 @@ fn tally(calls: &[ManualCall]) -> [String; 3] {
         }
     }
     let counts = counts.iter().filter(|(_, count)| *count > 0);
-    let words: Vec<_> = counts
+    let parts: Vec<_> = counts
         .map(|(name, count)| format!("{count} × {name}"))
         .collect();
-    [String::new(), words.join(", "), String::new()]
+    [String::new(), parts.join(", "), String::new()]
 }
 
 /// The only call that has timed out, if it was a write: "PUT user_7". It may have taken effect, so

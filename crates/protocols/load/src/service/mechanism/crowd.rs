@@ -1,4 +1,5 @@
-//! A large cluster: the servers in a row above the balancer, each under a column that is its queue.
+//! Draws a large cluster: the servers in a row above the balancer, each under a column that shows
+//! its queue.
 
 use faultline_runtime::text::grouped;
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
@@ -11,7 +12,7 @@ use super::Flow;
 const SCALE_MIN: u32 = 16;
 /// The colour of a resized server and of its size label. The servers stand too close together for
 /// position alone to show which one the label belongs to.
-const RESIZED: Tone = Tone::Series(3);
+const RESIZED_TONE: Tone = Tone::Series(3);
 
 pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let unit = pen.unit;
@@ -42,9 +43,9 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         node.state = Label::default();
         let size = std::mem::take(&mut node.role);
         if !size.is_empty() {
-            node.tone = RESIZED;
+            node.tone = RESIZED_TONE;
             let label = Callout::new(spot.rect(), Side::Below).optional(true);
-            pen.callout(label.line(size, pen.small(RESIZED).bold()));
+            pen.callout(label.line(size, pen.small(RESIZED_TONE).bold()));
         }
         if radius < unit * 0.66 {
             node.label = Label::default();
@@ -102,18 +103,18 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     layout.paint(&cluster, pen);
 
     let servers = match flow.servers {
-        all if all > count => format!("{count} of {}", grouped(all as u64)),
-        all => all.to_string(),
+        total if total > count => format!("{count} of {}", grouped(total as u64)),
+        total => total.to_string(),
     };
-    let quiet = pen.small(Tone::Muted);
-    let named = pen.text(
+    let muted = pen.small(Tone::Muted);
+    let heading_text = pen.text(
         &format!("Requests at {servers} servers"),
         heading.at(0.0, 0.5),
-        quiet,
+        muted,
     );
     let key = ["dark: now, pale: peak so far", "pale: peak", ""];
-    let room = heading.right() - named.right() - unit;
-    pen.text_within(&key, heading.at(1.0, 0.5), quiet.right(), room);
+    let available_width = heading.right() - heading_text.right() - unit;
+    pen.text_within(&key, heading.at(1.0, 0.5), muted.right(), available_width);
     if let Some(routing) = &flow.routing {
         routing.paint_title(title, pen);
         let decision = routing.decision(&flow.lanes).unwrap_or_default();
@@ -126,13 +127,13 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     }
 }
 
-/// A line across the columns at the highest peak, labelled above the column that reached it.
+/// Draws a line across the columns at the highest peak, labelled above the column that reached it.
 fn paint_peak(peak: u32, top: Point, chart: Rect, pen: &mut Pen) {
     let level = (Point::new(chart.x, top.y), Point::new(chart.right(), top.y));
     pen.list
         .segments([level], Stroke::new(Tone::Muted, 1.0).dashed(Dash::Dashed));
-    let words = format!("peak of {}", grouped(peak.into()));
+    let text = format!("peak of {}", grouped(peak.into()));
     let style = pen.scaled(1.2, Tone::Ink).bold().centered();
-    let label = Rect::around(top, style.width(&words) / 2.0 + 2.0, 0.0).kept_within(chart);
-    pen.text(&words, label.center().moved(0.0, -pen.unit * 0.8), style);
+    let label = Rect::around(top, style.width(&text) / 2.0 + 2.0, 0.0).kept_within(chart);
+    pen.text(&text, label.center().moved(0.0, -pen.unit * 0.8), style);
 }

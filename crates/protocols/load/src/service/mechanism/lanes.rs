@@ -1,4 +1,4 @@
-//! A small cluster: the client and the balancer on the left, and a lane for each server.
+//! Draws a small cluster: the client and the balancer on the left, and a lane for each server.
 
 use faultline_view::chart::number;
 use faultline_view::display::{Point, Rect, Stroke};
@@ -9,16 +9,18 @@ use super::workers::Card;
 use super::{Flow, LANES_MAX, Lane, Readout, calls, phrase, queue};
 
 /// The least height of a lane, and the height from which it has room for captions, in units.
-const LOWEST: f32 = 1.5;
-const CAPTIONED: f32 = 4.2;
-/// From this height, a lane has room for a deep tray and a longer label.
-const SPACIOUS: f32 = 6.2;
+const LANE_HEIGHT_MIN: f32 = 1.5;
+const CAPTIONED_LANE_HEIGHT: f32 = 4.2;
+/// From this height, a lane has room for a deep tray (the box that holds its queue) and a longer
+/// label.
+const TALL_LANE_HEIGHT: f32 = 6.2;
 /// The height of a row of headings, in units.
-const HEADING: f32 = 1.5;
+const HEADING_HEIGHT: f32 = 1.5;
 
 pub fn fit(flow: &Flow, pen: &Pen) -> bool {
     let count = flow.lanes.len();
-    count <= LANES_MAX && pen.area.height >= (count as f32 * LOWEST + HEADING) * pen.unit
+    count <= LANES_MAX
+        && pen.area.height >= (count as f32 * LANE_HEIGHT_MIN + HEADING_HEIGHT) * pen.unit
 }
 
 /// The positions of the columns. They depend on the canvas and the parameters, never on the
@@ -28,7 +30,7 @@ struct Columns {
     /// Each of these is a left edge and a width; the width of one that is not shown is 0.
     balancer: (f32, f32),
     tray: (f32, f32),
-    inside: (f32, f32),
+    workers_panel: (f32, f32),
     share: (f32, f32),
     server: f32,
     /// The client stands above the balancer rather than beside it.
@@ -44,31 +46,32 @@ impl Columns {
         let client = width(!is_stacked, if flow.by_hand { 7.0 } else { 5.6 });
         let balancer = width(is_balanced, if pen.is_narrow() { 7.3 } else { 7.8 });
         // The status stands beneath the server, or beside it in a low lane.
-        let beside = if pitch >= CAPTIONED * unit {
+        let status_width = if pitch >= CAPTIONED_LANE_HEIGHT * unit {
             (radius * 1.2 + unit * 0.8).max(unit * 2.9)
         } else if flow.lanes.iter().any(|lane| lane.size != 1.0) {
             radius + unit * 6.6
         } else {
             radius + unit * if is_stacked { 4.9 } else { 6.0 }
         };
-        let free = area.width - client - balancer - radius - beside;
-        let least = width(flow.is_fifo, 6.0) + 13.0 * unit;
-        let has_inside = flow.lanes[0].workers.is_some() && pitch >= 3.4 * unit && free >= least;
-        let has_tray = flow.is_fifo || !has_inside;
+        let free = area.width - client - balancer - radius - status_width;
+        let min_width = width(flow.is_fifo, 6.0) + 13.0 * unit;
+        let has_workers_panel =
+            flow.lanes[0].workers.is_some() && pitch >= 3.4 * unit && free >= min_width;
+        let has_tray = flow.is_fifo || !has_workers_panel;
         let has_share = is_balanced && pen.shows("shares");
-        let has_share = has_share && (!has_inside || free >= least + 9.0 * unit);
+        let has_share = has_share && (!has_workers_panel || free >= min_width + 9.0 * unit);
         let hops = if is_balanced && !is_stacked { 1.6 } else { 1.0 };
         let weights = [
             (true, if flow.by_hand { 3.0 } else { 1.5 } * hops),
             (has_tray, 4.0),
-            (has_inside, if flow.by_hand { 3.6 } else { 4.4 }),
+            (has_workers_panel, if flow.by_hand { 3.6 } else { 4.4 }),
             (has_share, if pitch < 2.6 * unit { 2.8 } else { 1.6 }),
         ]
         .map(|(is_shown, weight)| if is_shown { weight } else { 0.0 });
         let mut widths = weights.map(|weight| free * weight / weights.iter().sum::<f32>());
         // The extra width that the panel's text needs. On a narrow canvas it is taken from the
         // links.
-        let shortfall = match (has_inside, flow.by_hand) {
+        let shortfall = match (has_workers_panel, flow.by_hand) {
             (false, _) => 0.0,
             // Without the memory, the panel holds only a line of text, so the links get the
             // remaining width.
@@ -85,15 +88,15 @@ impl Columns {
             widths[1] -= shortfall;
             widths[3] += shortfall;
         }
-        let [links, tray, inside, share] = widths;
+        let [links, tray, workers_panel, share] = widths;
         let first_hop = links * (hops - 1.0) / hops;
         let server = area.x + client + balancer + links + tray + radius;
-        let gap = width(has_inside && has_share, 0.8);
+        let gap = width(has_workers_panel && has_share, 0.8);
         Self {
             client: area.x + if is_stacked { unit * 1.9 } else { client / 2.0 },
             balancer: (area.x + client + first_hop, balancer),
             tray: (server - radius - tray, (tray - unit * 0.55).max(0.0)),
-            inside: (server + beside, inside - gap),
+            workers_panel: (server + status_width, workers_panel - gap),
             share: (area.right() - share, share),
             server,
             is_stacked,
@@ -106,27 +109,31 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let count = flow.lanes.len() as f32;
     let mut area = pen.area;
     if let Some(readout) = &flow.readout {
-        let least = (count * LOWEST + 9.0) * unit;
-        area = readout.paint(area, least, pen);
+        let min_height = (count * LANE_HEIGHT_MIN + 9.0) * unit;
+        area = readout.paint(area, min_height, pen);
     }
     // A batch waits for its slowest server, so there the latencies say more than the shares.
     let is_uneven = flow.readout.as_ref().is_some_and(Readout::is_uneven);
     let slowest = flow.lanes.iter().filter_map(|lane| lane.latency).max();
-    let is_roomy = |area: Rect| area.height >= (count * (CAPTIONED + 0.2) + 2.0 * HEADING) * unit;
+    let has_spare_height = |area: Rect| {
+        area.height >= (count * (CAPTIONED_LANE_HEIGHT + 0.2) + 2.0 * HEADING_HEIGHT) * unit
+    };
     let mut title = None;
     if let Some(routing) = &flow.routing {
-        if is_roomy(area) && pen.shows("picks") {
-            let (rest, row) = area.split_bottom(unit * HEADING);
+        if has_spare_height(area) && pen.shows("picks") {
+            let (rest, row) = area.split_bottom(unit * HEADING_HEIGHT);
             routing.paint_picks(&flow.lanes, row, pen);
             area = rest;
         }
-        title = Some(area.split_top(unit * HEADING).0);
-        if is_roomy(area) || pen.is_narrow() && area.height >= (count + 2.0) * LOWEST * unit {
-            area = area.split_top(unit * HEADING).1;
+        title = Some(area.split_top(unit * HEADING_HEIGHT).0);
+        if has_spare_height(area)
+            || pen.is_narrow() && area.height >= (count + 2.0) * LANE_HEIGHT_MIN * unit
+        {
+            area = area.split_top(unit * HEADING_HEIGHT).1;
         }
     }
-    if let Some([name, route]) = flow.unbalanced.as_ref().filter(|_| is_roomy(area)) {
-        let (row, rest) = area.split_top(unit * HEADING);
+    if let Some([name, route]) = flow.unbalanced.as_ref().filter(|_| has_spare_height(area)) {
+        let (row, rest) = area.split_top(unit * HEADING_HEIGHT);
         let name = pen.text(name, row.at(0.0, 0.5), pen.body(Tone::Ink).bold());
         let at = Point::new(name.right() + unit * 0.5, row.center().y);
         pen.text_within(&[route, ""], at, pen.small(Tone::Muted), row.right() - at.x);
@@ -135,11 +142,11 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let heading = if flow.by_hand && flow.routing.is_none() && !flow.is_fifo {
         0.0
     } else {
-        HEADING
+        HEADING_HEIGHT
     };
     let (headings, area) = area.split_top(unit * heading);
     let pitch = area.height / count;
-    let is_captioned = pitch >= CAPTIONED * unit;
+    let is_captioned = pitch >= CAPTIONED_LANE_HEIGHT * unit;
     let radius = if is_captioned {
         (pitch * 0.24).min(unit * 2.3).min(area.width * 0.05)
     } else {
@@ -164,9 +171,10 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     layout.spots[0].half = (half, half * 0.75);
     let mut table = area;
     if flow.routing.is_some() {
-        let room = area.height - if columns.is_stacked { unit * 5.2 } else { 0.0 };
+        let available_height = area.height - if columns.is_stacked { unit * 5.2 } else { 0.0 };
         let rows = if pen.shows("policy") { count } else { 0.0 };
-        let height = (unit * 3.0 + rows * (pitch * 0.3).clamp(unit * 1.5, unit * 2.2)).min(room);
+        let height =
+            (unit * 3.0 + rows * (pitch * 0.3).clamp(unit * 1.5, unit * 2.2)).min(available_height);
         let (x, width) = columns.balancer;
         let drop = if columns.is_stacked { unit * 2.0 } else { 0.0 };
         table = Rect::new(x, middle + drop - height / 2.0, width, height).kept_within(area);
@@ -194,7 +202,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             Side::Right
         };
         let (x, width) = columns.tray;
-        let height = if pitch >= SPACIOUS * unit {
+        let height = if pitch >= TALL_LANE_HEIGHT * unit {
             radius * 1.45
         } else {
             (width * 0.085).min(radius * 1.3).max(unit * 1.2)
@@ -206,7 +214,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             *state = state.trim_end_matches("er").into();
         }
         let node = &mut cluster.nodes[first + index];
-        if !node.role.is_empty() && pitch < SPACIOUS * unit {
+        if !node.role.is_empty() && pitch < TALL_LANE_HEIGHT * unit {
             // There is only one line for the size and the speed.
             let size = std::mem::take(&mut node.role);
             node.state = match node.state.rsplit(' ').next() {
@@ -218,7 +226,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             };
         }
         let is_plain = node.state.is_empty() && node.role.is_empty();
-        if flow.by_hand && count > 1.0 && pitch >= SPACIOUS * unit && is_plain {
+        if flow.by_hand && count > 1.0 && pitch >= TALL_LANE_HEIGHT * unit && is_plain {
             node.role = "Server".into();
         }
         if radius < unit {
@@ -269,7 +277,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
                 queue::paint_latency(lane, slowest.unwrap_or_default(), place, pen);
             }
         }
-        if let (x, width @ 1.0..) = columns.inside {
+        if let (x, width @ 1.0..) = columns.workers_panel {
             let height = (pitch - unit * 0.4).min(unit * if count > 1.0 { 11.0 } else { 24.0 });
             let place = Rect::new(x, row.center().y - height / 2.0, width, height);
             match &lane.exchange {
@@ -277,12 +285,12 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
                     let line = Rect::new(x, spot.center.y - unit * 1.4, width, unit * 2.8);
                     exchange.paint(line, if pen.is_narrow() { 0.0 } else { 1.4 }, pen);
                 }
-                _ => paint_inside(lane, place, pen),
+                _ => paint_workers_panel(lane, place, pen),
             }
         }
     }
     let queue = if flow.is_fifo { "Queue" } else { "In progress" };
-    let workers = match columns.inside.1 {
+    let workers = match columns.workers_panel.1 {
         _ if flow.by_hand => "",
         width if width < 19.0 * unit => "Each box is a worker",
         _ => "Each disc is a request being served",
@@ -290,9 +298,9 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let style = pen.small(Tone::Muted);
     let y = headings.center().y;
     let mut free_from = area.x;
-    for (words, (x, width)) in [(queue, columns.tray), (workers, columns.inside)] {
+    for (text, (x, width)) in [(queue, columns.tray), (workers, columns.workers_panel)] {
         if width > 0.0 && headings.height > 0.0 {
-            free_from = pen.text(words, Point::new(x, y), style).right() + unit * 0.6;
+            free_from = pen.text(text, Point::new(x, y), style).right() + unit * 0.6;
         }
     }
     if let (x, 1.0..) = columns.share {
@@ -317,7 +325,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             let end = if columns.tray.1 > 0.0 {
                 columns.tray.0
             } else {
-                columns.inside.0
+                columns.workers_panel.0
             };
             title.width = end - title.x - unit * 0.5;
         }
@@ -329,8 +337,8 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     }
 }
 
-/// A panel beside the server, with its workers and either its latest call or its cores.
-fn paint_inside(lane: &Lane, panel: Rect, pen: &mut Pen) {
+/// Draws a panel beside the server, with its workers and either its latest call or its cores.
+fn paint_workers_panel(lane: &Lane, panel: Rect, pen: &mut Pen) {
     let (unit, Some(workers)) = (pen.unit, &lane.workers) else {
         return;
     };

@@ -1,4 +1,4 @@
-//! A server's queue, and its share of the traffic or its latency.
+//! Draws a server's queue, and its share of the traffic or its latency.
 
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::grouped;
@@ -12,57 +12,58 @@ use super::{LANES_MAX, Lane, phrase};
 /// Dots that are closer than this, in pixels, cannot be told apart.
 const PITCH_MIN: f32 = 4.5;
 
-/// A tray with a dot for each request, and a cross for each whose caller has timed out. Requests
-/// that do not fit are counted at its open end, unless a caption counts them all.
+/// Draws the queue as a tray, with a dot for each request and a cross for each whose caller has
+/// timed out. Requests that do not fit are counted at its open end, unless a caption counts them
+/// all.
 pub fn paint_tray(lane: &Lane, tray: Rect, has_caption: bool, pen: &mut Pen) {
     let pitch = tray.height * 0.7;
     let slots_in = |width: f32| ((width - pitch * 0.3) / pitch) as u32;
     let slot = |index: u32| tray.at(1.0, 0.5).moved(-(index as f32 + 0.65) * pitch, 0.0);
-    let mut shown = lane.queued;
+    let mut visible = lane.queued;
     pen.queue(tray, 0, lane.tone);
-    if shown > slots_in(tray.width) {
+    if visible > slots_in(tray.width) {
         if has_caption {
             return paint_packed(lane, tray.inset(1.0, 1.0), pen);
         }
         let style = pen.small(Tone::Ink).bold();
-        let room = style.width(&format!("+{shown}")) + 3.0;
-        shown = slots_in(tray.width - room);
-        let free = slot(shown).x + pitch * 0.4 - tray.x;
+        let label_width = style.width(&format!("+{visible}")) + 3.0;
+        visible = slots_in(tray.width - label_width);
+        let free = slot(visible).x + pitch * 0.4 - tray.x;
         let cover = tray.inset(0.0, 1.0).split_left(free).0;
         pen.list.rect(cover, 0.0, Some(Tone::Paper.into()), None);
-        let more = format!("+{}", lane.queued - shown);
+        let more = format!("+{}", lane.queued - visible);
         pen.text(&more, tray.at(0.0, 0.5).moved(1.0, 0.0), style);
     }
-    let crosses = (lane.abandoned * shown).div_ceil(lane.queued.max(1));
+    let crosses = (lane.abandoned * visible).div_ceil(lane.queued.max(1));
     for index in 0..crosses {
         pen.badge(slot(index), pitch * 0.42, Badge::Cross, Tone::Bad);
     }
     let fill = Some(lane.tone.area().into());
     pen.list
-        .circles((crosses..shown).map(slot), pitch * 0.4, fill, None);
+        .circles((crosses..visible).map(slot), pitch * 0.4, fill, None);
 }
 
-/// A long queue in several rows of smaller dots, so that it also looks long.
+/// Draws a long queue in several rows of smaller dots, so that it also looks long.
 fn paint_packed(lane: &Lane, tray: Rect, pen: &mut Pen) {
     let slots = |rows: u32| rows * (tray.width * rows as f32 / tray.height) as u32;
-    let most = ((tray.height / PITCH_MIN) as u32).max(2);
-    let rows = (2..most)
+    let max_rows = ((tray.height / PITCH_MIN) as u32).max(2);
+    let rows = (2..max_rows)
         .find(|rows| slots(*rows) >= lane.queued)
-        .unwrap_or(most);
+        .unwrap_or(max_rows);
     let pitch = tray.height / rows as f32;
-    let shown = lane.queued.min(slots(rows));
+    let visible = lane.queued.min(slots(rows));
     // Half-size dots stay in one row for as long as they fit.
-    let rows = if shown <= slots(2) / 2 { 1 } else { rows };
+    let rows = if visible <= slots(2) / 2 { 1 } else { rows };
     let down = tray.height / rows as f32;
     // Spread the columns over the whole tray, so that a queue never looks shorter after it has
     // grown.
-    let across = tray.width / shown.div_ceil(rows).max(1) as f32;
+    let across = tray.width / visible.div_ceil(rows).max(1) as f32;
     let slot = |index: u32| {
         let (column, row) = ((index / rows) as f32 + 0.5, (index % rows) as f32 + 0.5);
         Point::new(tray.right() - column * across, tray.y + row * down)
     };
     pen.list.rect(tray, 0.0, Some(Tone::Paper.into()), None);
-    let crosses = (lane.abandoned * shown).div_ceil(lane.queued);
+    let crosses = (lane.abandoned * visible).div_ceil(lane.queued);
     let arm = pitch * 0.28;
     let cross = |at: Point| [arm, -arm].map(|dy| (at.moved(-arm, -dy), at.moved(arm, dy)));
     let stroke = Stroke::new(Tone::Bad, pitch * 0.18);
@@ -70,7 +71,7 @@ fn paint_packed(lane: &Lane, tray: Rect, pen: &mut Pen) {
         .segments((0..crosses).map(slot).flat_map(cross), stroke);
     let fill = Some(lane.tone.area().into());
     pen.list
-        .circles((crosses..shown).map(slot), pitch * 0.4, fill, None);
+        .circles((crosses..visible).map(slot), pitch * 0.4, fill, None);
 }
 
 /// Counts the queue beneath its tray, or says what the health checks have found.
@@ -124,7 +125,7 @@ pub fn paint_share(lane: &Lane, servers: f32, within: Rect, pen: &mut Pen) {
     paint_gauge(&percent, filled, lane.tone, within, pen);
 }
 
-/// A server's latency, as a part of the slowest server's.
+/// Draws a server's latency, as a fraction of the slowest server's.
 pub fn paint_latency(lane: &Lane, slowest: Span, within: Rect, pen: &mut Pen) {
     if let Some(latency) = lane.latency {
         let filled = latency.as_secs_f64() / slowest.as_secs_f64();
@@ -132,19 +133,19 @@ pub fn paint_latency(lane: &Lane, slowest: Span, within: Rect, pen: &mut Pen) {
     }
 }
 
-/// A figure and a bar: one above the other if there is the height, else in a line.
-fn paint_gauge(words: &str, filled: f32, tone: Tone, within: Rect, pen: &mut Pen) {
+/// Draws a figure and a bar: one above the other if they fit, and otherwise side by side.
+fn paint_gauge(text: &str, filled: f32, tone: Tone, within: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let left = within.at(0.0, 0.5);
     let bar = if within.height >= unit * 2.6 {
-        let fitting = (within.height * 0.2).min(within.width / 2.9) / unit;
-        let style = pen.scaled(fitting.clamp(1.0, 1.5), Tone::Ink);
-        pen.text(words, left.moved(0.0, -style.size * 0.55), style.bold());
+        let fitted_scale = (within.height * 0.2).min(within.width / 2.9) / unit;
+        let style = pen.scaled(fitted_scale.clamp(1.0, 1.5), Tone::Ink);
+        pen.text(text, left.moved(0.0, -style.size * 0.55), style.bold());
         Rect::new(left.x, left.y + unit * 0.2, within.width, unit * 0.7)
     } else {
         let style = pen.small(Tone::Ink).bold().right();
         let figure = unit * 2.6;
-        pen.text(words, left.moved(figure, 0.0), style);
+        pen.text(text, left.moved(figure, 0.0), style);
         let (x, y) = (left.x + figure + 4.0, left.y - unit * 0.3);
         Rect::new(x, y, within.right() - x, unit * 0.6)
     };

@@ -45,8 +45,8 @@ impl Readout {
     }
 
     /// The figures that have been revealed, each with its name.
-    fn shown(&self, pen: &Pen) -> Vec<(&str, &'static str)> {
-        let mut shown = match &self.work {
+    fn visible_figures(&self, pen: &Pen) -> Vec<(&str, &'static str)> {
+        let mut visible = match &self.work {
             Some(work) => vec![(&*self.median, "latency"), (&**work, "computing each")],
             None if pen.shows("tail") => vec![
                 (&*self.median, "median latency"),
@@ -55,27 +55,28 @@ impl Readout {
             None => Vec::new(),
         };
         if pen.shows("throughput") {
-            shown.push((&self.throughput, "requests/s"));
+            visible.push((&self.throughput, "requests/s"));
         }
-        shown
+        visible
     }
 
-    /// Takes a row off the top of an area if that leaves the `least` height, and returns the rest.
-    pub fn paint(&self, area: Rect, least: f32, pen: &mut Pen) -> Rect {
+    /// Draws the figures in a row at the top of `area`, unless that would leave less than
+    /// `min_height`. Returns the remaining area.
+    pub fn paint(&self, area: Rect, min_height: f32, pen: &mut Pen) -> Rect {
         let unit = pen.unit;
-        let shown = self.shown(pen);
+        let visible = self.visible_figures(pen);
         let is_stacked = area.width < 40.0 * unit;
         let is_large = !is_stacked && area.height >= 22.0 * unit;
         let large = pen
             .scaled(if is_large { 2.1 } else { 1.45 }, Tone::Ink)
             .bold();
         let height = large.line_height() + if is_stacked { unit * 1.4 } else { 0.0 };
-        if shown.is_empty() || area.height - height < least {
+        if visible.is_empty() || area.height - height < min_height {
             return area;
         }
         let (row, rest) = area.split_top(height);
         let pitch = (row.width / 3.0).min(unit * 16.0);
-        for (index, (value, name)) in shown.into_iter().enumerate() {
+        for (index, (value, name)) in visible.into_iter().enumerate() {
             let at = row
                 .at(0.0, 0.0)
                 .moved(index as f32 * pitch + 2.0, large.size * 0.6);

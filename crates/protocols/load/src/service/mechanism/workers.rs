@@ -1,4 +1,5 @@
-//! Inside a server: its workers, the requests that each is serving, its cores and its memory.
+//! Draws the inside of a server: its workers, the requests that each is serving, its cores and its
+//! memory.
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::pluralise;
@@ -79,8 +80,8 @@ impl Workers {
         };
         for (number, worker) in (1..).zip(&self.each).filter(|_| with_memory) {
             let entries = Some(worker.entries().join(", ")).filter(|all| !all.is_empty());
-            let held = entries.unwrap_or_else(|| worker.amount());
-            sentences.push(format!("Worker {number}'s memory: {held}."));
+            let contents = entries.unwrap_or_else(|| worker.size_label());
+            sentences.push(format!("Worker {number}'s memory: {contents}."));
         }
         sentences
     }
@@ -89,21 +90,21 @@ impl Workers {
     pub fn paint_cores(&self, row: Rect, tone: Tone, pen: &mut Pen) {
         let cores = self.cores;
         let busy = self.busy.min(self.cores);
-        let words = match cores {
+        let text = match cores {
             _ if self.is_down => return,
             1 => format!("{busy} of 1 core"),
             _ if busy == cores => format!("All {cores} cores"),
             _ => format!("{busy} of {cores} cores"),
         };
         let bold = pen.small(Tone::Ink).bold();
-        let quiet = pen.small(Tone::Muted);
+        let muted = pen.small(Tone::Muted);
         let beside = bold.width("20 of 20 cores busy") + pen.unit * 0.4;
         let (line, row) = if row.width < 2.0 * beside && row.height >= pen.unit * 2.4 {
             row.split_top(row.height / 2.0)
         } else {
             row.split_left(beside.min(row.width))
         };
-        phrase(pen, &[(&words, bold), ("busy", quiet)], line.at(0.0, 0.5));
+        phrase(pen, &[(&text, bold), ("busy", muted)], line.at(0.0, 0.5));
         let pitch = (row.width / cores as f32).min(row.height * 0.8);
         for core in (0..cores).filter(|_| pitch >= 4.0) {
             let at = Point::new(row.x + (core as f32 + 0.5) * pitch, row.center().y);
@@ -119,8 +120,8 @@ impl Workers {
         let memory = contents == Card::RequestsAndMemory;
         if self.is_down {
             let style = pen.small(Tone::Bad).centered();
-            let words = ["not running", ""];
-            return pen.text_within(&words, within.center(), style, within.width);
+            let text = ["not running", ""];
+            return pen.text_within(&text, within.center(), style, within.width);
         }
         let count = self.each.len();
         let columns = if memory && count <= 4 {
@@ -170,17 +171,17 @@ impl Workers {
             let free = card.height - if worker.load > 0 { line } else { 0.0 };
             let mut lines = (free / line) as usize;
             if memory && lines > 0 {
-                let most = if worker.load > 0 { 1 } else { lines };
-                let stored = worker.paint_memory(card, most, pen);
+                let max_lines = if worker.load > 0 { 1 } else { lines };
+                let stored = worker.paint_memory(card, max_lines, pen);
                 card = card.split_bottom(stored as f32 * line).0;
                 lines -= stored;
             }
             let name = format!("Worker {}", index + 1);
-            let quiet = pen.small(Tone::Muted);
-            let has_room = lines > 0 && (memory || card.height >= unit * 2.8);
-            if pen.shows("workers") && has_room && quiet.width(&name) <= card.width {
+            let muted = pen.small(Tone::Muted);
+            let name_fits = lines > 0 && (memory || card.height >= unit * 2.8);
+            if pen.shows("workers") && name_fits && muted.width(&name) <= card.width {
                 let (heading, rest) = card.split_top((card.height * 0.2).clamp(line, unit * 1.6));
-                pen.text(&name, heading.center(), quiet.centered());
+                pen.text(&name, heading.center(), muted.centered());
                 card = rest;
             }
             paint_jobs(worker, card, tone, pen);
@@ -196,19 +197,19 @@ impl Worker {
     }
 
     /// The size of its store, such as "3 keys".
-    fn amount(&self) -> String {
+    fn size_label(&self) -> String {
         match self.keys {
             0 => "empty".to_owned(),
             keys => pluralise(keys, "key"),
         }
     }
 
-    /// Its only value in large type, after or beneath its key if there is room.
+    /// Draws its only value in large type, after or beneath its key if there is room.
     fn paint_entry(&self, within: Rect, pen: &mut Pen) {
         let middle = within.center();
-        let quiet = pen.small(Tone::Muted).centered();
+        let muted = pen.small(Tone::Muted).centered();
         let Some((key, value)) = self.memory.first() else {
-            return pen.text_within(&["empty", ""], middle, quiet, within.width);
+            return pen.text_within(&["empty", ""], middle, muted, within.width);
         };
         let scale = (within.height * 0.55 / pen.unit).min(2.0);
         let plain = pen.scaled(scale * 0.6, Tone::Ink);
@@ -229,7 +230,7 @@ impl Worker {
                 pen.text(&key, middle.moved(0.0, -0.6 * pen.unit), key_style);
                 at.y += 0.6 * pen.unit;
             }
-            pen.text_within(&[value, &self.amount(), ""], at, style, within.width);
+            pen.text_within(&[value, &self.size_label(), ""], at, style, within.width);
         }
     }
 
@@ -244,24 +245,24 @@ impl Worker {
         let pitch = pen.unit * 1.1;
         let at = |line: usize| card.at(0.5, 1.0).moved(0.0, -(line as f32 + 0.5) * pitch);
         let entries = self.entries();
-        let amount = self.amount();
+        let size_label = self.size_label();
         let values: Vec<&str> = self.memory.iter().map(|(_, value)| &**value).collect();
         if entries.is_empty() {
-            let words = if self.keys == 0 {
+            let text = if self.keys == 0 {
                 "memory is empty"
             } else {
-                &amount
+                &size_label
             };
-            pen.text_within(&[words, &amount, ""], at(0), style, card.width);
+            pen.text_within(&[text, &size_label, ""], at(0), style, card.width);
         } else if style.width(&entries.join(", ")) <= card.width || entries.len() > lines {
             let all = entries.join(", ");
-            let named = format!("In memory: {all}");
+            let labelled = format!("In memory: {all}");
             let bold = style.bold();
-            if bold.width(&named) <= card.width {
-                pen.text_within(&[&named], at(0), bold, card.width)
+            if bold.width(&labelled) <= card.width {
+                pen.text_within(&[&labelled], at(0), bold, card.width)
             } else {
                 pen.text_within(
-                    &[&all, &values.join(", "), &amount, ""],
+                    &[&all, &values.join(", "), &size_label, ""],
                     at(0),
                     style,
                     card.width,
@@ -289,7 +290,7 @@ fn best_columns(count: usize, within: Rect, aspect: f32) -> usize {
         .max(1)
 }
 
-/// Each request is a disc that fills as its work gets done.
+/// Draws each request as a disc that fills as its work gets done.
 fn paint_jobs(worker: &Worker, within: Rect, tone: Tone, pen: &mut Pen) {
     let count = worker.jobs.len();
     let columns = best_columns(count, within, 1.0);

@@ -1,4 +1,4 @@
-//! A figure in large type agrees with the chart beside it, and with the mechanism.
+//! Tests that the headline's figure agrees with the chart beside it, and with the mechanism view.
 
 use faultline_runtime::panels::seconds;
 use faultline_runtime::testing::{expect_said, number};
@@ -26,9 +26,9 @@ fn the_throughput_is_the_metric_in_every_view() {
     let lab = run("phase=4 window=5s", "9s crash 2", "19s");
     let metric = number(&lab, "throughput_per_s");
     assert_eq!(peak_and_last(&lab, "Throughput", "Average").1, metric);
-    let words = format!("{metric:.0} requests/s");
-    expect_said(&lab, &[&words]);
-    expect_described(&lab, &words);
+    let phrase = format!("{metric:.0} requests/s");
+    expect_said(&lab, &[&phrase]);
+    expect_described(&lab, &phrase);
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn the_peak_queue_length_is_the_top_of_its_chart_at_every_size() {
 }
 
 #[test]
-fn a_line_up_counts_the_median_and_the_p95_off_the_latest_requests() {
+fn the_line_up_takes_its_median_and_p95_from_the_latest_requests() {
     let set = "policy=round-robin rate=30 line_up=on";
     expect_said(&run(set, "", "200ms"), &["Fewer than 20 requests"]);
     // A third of the requests go to the slow server, and time out.

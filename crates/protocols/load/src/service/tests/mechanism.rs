@@ -8,13 +8,13 @@ use super::run;
 use crate::service::figures::whole_percents;
 use crate::testing::mechanism_on_a_phone;
 
-pub fn expect_described(lab: &Lab, words: &str) {
+pub fn expect_described(lab: &Lab, phrase: &str) {
     let sentences = lab.view().mechanism.describe().join(" ");
-    assert!(sentences.contains(words), "no {words:?} in {sentences}");
+    assert!(sentences.contains(phrase), "no {phrase:?} in {sentences}");
 }
 
-/// Parameters and commands.
-const STATES: [(&str, &str); 15] = [
+/// The parameters and commands of each run whose diagram is checked for legibility.
+const SCENARIOS: [(&str, &str); 15] = [
     ("policy=round-robin", "1s slow 3 10; 2s crash 1; 2s pause 2"),
     ("policy=adaptive nodes=5", "1s slow 3 10; 5s crash balancer"),
     (
@@ -103,23 +103,23 @@ fn each_server_keeps_its_own_late_reply() {
 
 #[test]
 fn the_mechanism_is_legible_in_every_state() {
-    let mut faults = Vec::new();
-    for (set, commands) in STATES {
+    let mut problems = Vec::new();
+    for (set, commands) in SCENARIOS {
         let mut lab = run(set, commands, "0s");
         for at in ["0s", "1003ms", "3051ms", "7777ms"] {
             seek(&mut lab, at);
-            faults.extend(
+            problems.extend(
                 illegible(&lab)
                     .iter()
-                    .map(|fault| format!("{set}, {fault}")),
+                    .map(|problem| format!("{set}, {problem}")),
             );
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
-fn a_crowd_of_equal_shares_is_rounded_up_only_if_all_of_it_fits() {
+fn equal_shares_are_rounded_up_only_if_their_total_stays_within_100() {
     assert_eq!(whole_percents(&[3; 100]), [1; 100]);
     assert_eq!(whole_percents(&[3; 101]), [0; 101]);
     let shares = whole_percents(&[vec![9; 50], vec![1; 950]].concat());
@@ -155,8 +155,8 @@ fn a_run_without_a_balancer_says_where_its_requests_go() {
     let lab = run("policy=none", "", "2s");
     expect_described(&lab, &format!("No load balancer: {route}."));
     expect_said(&lab, &["No load balancer", route]);
-    let drawn = mechanism_on_a_phone(&lab, &[]);
-    assert!(drawn.texts().contains(&"No load balancer"));
+    let picture = mechanism_on_a_phone(&lab, &[]);
+    assert!(picture.texts().contains(&"No load balancer"));
     // Manual requests can go to any server, and a single server needs no balancer.
     expect_said(&run("policy=none arrivals=none", "", "2s"), &["3 servers"]);
     expect_said(&run("policy=none nodes=1", "", "2s"), &["One server"]);
@@ -164,12 +164,12 @@ fn a_run_without_a_balancer_says_where_its_requests_go() {
 
 #[test]
 fn the_shares_name_the_window_that_they_cover() {
-    for (window, words) in [("10s", "last 10 s"), ("2500ms", "last 2.5 s")] {
+    for (window, phrase) in [("10s", "last 10 s"), ("2500ms", "last 2.5 s")] {
         let set = format!("policy=least-connections nodes=5 rate=0.5 window={window}");
         let lab = run(&format!("{set} discipline=fifo"), "", "30s");
-        expect_described(&lab, &format!("The shares cover the {words}."));
-        let drawn = mechanism_on_a_phone(&lab, &[]);
-        let texts = drawn.texts();
-        assert!(texts.contains(&&*format!("({words})")), "{texts:?}");
+        expect_described(&lab, &format!("The shares cover the {phrase}."));
+        let picture = mechanism_on_a_phone(&lab, &[]);
+        let texts = picture.texts();
+        assert!(texts.contains(&&*format!("({phrase})")), "{texts:?}");
     }
 }

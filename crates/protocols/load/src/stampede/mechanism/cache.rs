@@ -1,4 +1,5 @@
-//! Inside the app: the cached keys with their TTLs, and the requests that share a query.
+//! Draws the inside of the app: the cached keys with their TTLs, and the requests that share a
+//! query.
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::seconds;
@@ -8,7 +9,7 @@ use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::Pen;
 
-use super::{FRESH, SHARED, STALE, waiting_room};
+use super::{FRESH, SHARED, STALE, paint_waiting};
 use crate::stampede::cache::{Found, look_up};
 use crate::stampede::process::{APP, Key, Protection};
 use crate::stampede::{Stampede, nodes};
@@ -72,7 +73,7 @@ impl Cache {
     }
 
     pub fn describe(&self) -> String {
-        let held = match (self.keys, self.ttls_left[0]) {
+        let status = match (self.keys, self.ttls_left[0]) {
             _ if self.is_down => return "The cache is empty.".into(),
             (2.., _) => format!("{} of {} keys are fresh", self.fresh, self.keys),
             (_, None) => format!("{} is not cached", Key(0)),
@@ -80,8 +81,8 @@ impl Cache {
             (_, Some(left)) => format!("{} expires in {}", Key(0), seconds(left)),
         };
         match self.sharing {
-            0 => format!("In the cache, {held}."),
-            sharing => format!("In the cache, {held}. Requests sharing a query: {sharing}."),
+            0 => format!("In the cache, {status}."),
+            sharing => format!("In the cache, {status}. Requests sharing a query: {sharing}."),
         }
     }
 
@@ -107,17 +108,17 @@ impl Cache {
         pen.list
             .rect(card, 0.4 * pen.unit, Some(Paint::new(tone, 0.1)), None);
         match self.keys {
-            1 => self.one_key(card.inset(0.4 * pen.unit, 0.2 * pen.unit), pen),
-            _ => self.many_keys(card.inset(0.3 * pen.unit, 0.3 * pen.unit), pen),
+            1 => self.paint_one_key(card.inset(0.4 * pen.unit, 0.2 * pen.unit), pen),
+            _ => self.paint_many_keys(card.inset(0.3 * pen.unit, 0.3 * pen.unit), pen),
         }
-        self.misses(rest.split_top(0.4 * pen.unit).1, pen);
+        self.paint_misses(rest.split_top(0.4 * pen.unit).1, pen);
     }
 
-    fn share(&self, left: Span) -> f32 {
+    fn ttl_share(&self, left: Span) -> f32 {
         (left.as_secs_f64() / self.ttl_max.as_secs_f64()).min(1.0) as f32
     }
 
-    fn one_key(&self, card: Rect, pen: &mut Pen) {
+    fn paint_one_key(&self, card: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let left = self.ttls_left[0];
         let style = pen.body(Tone::Ink).bold().centered();
@@ -134,12 +135,12 @@ impl Cache {
         pen.entry(chip, &[&state], tone, left.is_some());
         if pen.shows("ttl") {
             let bar = Rect::around(card.at(0.5, 0.88), half_width, 0.2 * unit);
-            pen.bar(bar, self.share(left.unwrap_or_default()), FRESH);
+            pen.bar(bar, self.ttl_share(left.unwrap_or_default()), FRESH);
         }
     }
 
-    /// A bar for each key, as high as its remaining time to live.
-    fn many_keys(&self, card: Rect, pen: &mut Pen) {
+    /// Draws a bar for each key, as high as its remaining time to live.
+    fn paint_many_keys(&self, card: Rect, pen: &mut Pen) {
         let (title, chart) = card.split_top(1.4 * pen.unit);
         let fresh = self.fresh;
         let keys = self.keys;
@@ -157,7 +158,7 @@ impl Cache {
                 .iter()
                 .enumerate()
                 .filter_map(|(index, left)| {
-                    let share = self.share(left.unwrap_or_default());
+                    let share = self.ttl_share(left.unwrap_or_default());
                     let foot = chart.at((index as f32 + 0.5) / count, 1.0);
                     let top = foot.moved(0.0, -(share * chart.height).max(3.0));
                     ((share > 0.0) == is_fresh).then_some((foot, top))
@@ -168,9 +169,9 @@ impl Cache {
     }
 
     /// Shows how the protection handles a miss.
-    fn misses(&self, rect: Rect, pen: &mut Pen) {
+    fn paint_misses(&self, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
-        let (name, count, words, tone) = match self.protection {
+        let (name, count, label, tone) = match self.protection {
             Protection::None => ("No protection", self.tally, "querying", Tone::Ink),
             Protection::Jitter => ("TTL jitter", self.tally, "querying", Tone::Ink),
             Protection::Early => ("Early expiry", self.tally, "early", Tone::Ink),
@@ -187,24 +188,24 @@ impl Cache {
         let (title, rest) = rect.split_top(1.5 * unit);
         let shift = if has_lock { 0.55 * unit } else { 0.0 };
         let style = pen.small(Tone::Ink).bold().centered();
-        let words = format!("{} {words}", grouped(count));
+        let label = format!("{} {label}", grouped(count));
         let is_sharing = self.protection == Protection::SingleFlight;
         // In a low box, the count moves into the title to leave room for the waiting requests.
         let is_low = is_sharing && rect.height < 6.0 * unit;
         let name = if is_low {
-            format!("Lock: {words}")
+            format!("Lock: {label}")
         } else {
             name.into()
         };
         let name = pen.text(&name, title.center().moved(shift, 0.0), style);
         if has_lock {
-            padlock(
+            paint_padlock(
                 name.at(0.0, 0.5).moved(-0.7 * unit, 0.0),
                 self.is_locked,
                 pen,
             );
         }
-        let (room, foot) = if is_sharing {
+        let (dots_area, foot) = if is_sharing {
             rest.split_bottom(if is_low { 0.0 } else { 1.3 * unit })
         } else {
             (rest, rest.split_top(1.3 * unit).0)
@@ -212,7 +213,7 @@ impl Cache {
         if is_sharing {
             let herd = self.clients.max(20);
             let slots = herd * self.sharing.div_ceil(herd).clamp(1, 4);
-            waiting_room(room.inset(0.0, 2.0), self.sharing, slots, SHARED, pen);
+            paint_waiting(dots_area.inset(0.0, 2.0), self.sharing, slots, SHARED, pen);
         }
         if !is_low {
             let noun = match self.protection {
@@ -222,7 +223,7 @@ impl Cache {
                 Protection::StaleLock => " responses",
                 _ => "",
             };
-            let wordings = [&*format!("{words}{noun}"), &words];
+            let wordings = [&*format!("{label}{noun}"), &label];
             pen.text_within(
                 &wordings,
                 foot.center(),
@@ -233,8 +234,8 @@ impl Cache {
     }
 }
 
-/// The lock that a query holds; its shackle stands open while none does.
-fn padlock(center: Point, is_locked: bool, pen: &mut Pen) {
+/// Draws the lock as a padlock, which is open while no query holds it.
+fn paint_padlock(center: Point, is_locked: bool, pen: &mut Pen) {
     let unit = pen.unit;
     let (tone, shift) = if is_locked {
         (Tone::Ink, 0.0)

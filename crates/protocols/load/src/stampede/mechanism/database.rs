@@ -1,11 +1,11 @@
-//! The database: its queue, and the progress of each connection's query.
+//! Draws the database: its queue, and the progress of each connection's query.
 
 use faultline_runtime::Scene;
 use faultline_view::Tone;
 use faultline_view::display::{Rect, Stroke};
 use faultline_view::mechanism::Pen;
 
-use super::{QUERY, places, waiting_room};
+use super::{QUERY, paint_waiting, places};
 use crate::stampede::process::DATABASE;
 use crate::stampede::{Stampede, at_database, nodes};
 
@@ -60,7 +60,7 @@ impl Database {
             let edge = Stroke::new(Tone::Muted, 1.3).faded(0.7);
             pen.list
                 .polyline(corners.map(|(x, y)| tray.at(x, y)), false, None, Some(edge));
-            waiting_room(tray.inset(3.0, 3.0), self.queued, self.slots, QUERY, pen);
+            paint_waiting(tray.inset(3.0, 3.0), self.queued, self.slots, QUERY, pen);
             pen.reserve(tray);
         }
         if !pen.shows("connections") {

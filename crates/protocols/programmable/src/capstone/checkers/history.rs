@@ -90,12 +90,12 @@ pub fn operations(lab: &Lab) -> Result<Vec<Operation>, Breach> {
         let began = operation.began;
         let ended = operation.ended;
         let is_pending = operation.outcome == Outcome::Pending;
-        let is_own = |request: &&Request| {
+        let is_in_operation = |request: &&Request| {
             request.kind != RequestKind::Ping
                 && request.sent >= began
                 && (request.sent < ended || is_pending)
         };
-        operation.requests = requests.iter().filter(is_own).cloned().collect();
+        operation.requests = requests.iter().filter(is_in_operation).cloned().collect();
         let is_missed = |request: &&Request| {
             let is_recent = request.sent + timeout * 2 >= began && request.sent <= ended;
             is_recent && !request.was_answered && request.sent + timeout <= lab.now()

@@ -68,9 +68,9 @@ impl Diagram for Store {
         for spot in &mut layout.spots[if is_stacked { 0..1 } else { 1..4 }] {
             spot.side = Side::Left;
         }
-        let mut shown = cluster.clone();
-        label_once(&mut shown);
-        layout.paint(&shown, pen);
+        let mut topology = cluster.clone();
+        label_once(&mut topology);
+        layout.paint(&topology, pen);
         if let Some((victim, left)) = self.next_kill {
             pen.timer(places[victim.index()], radius * 1.42, left, Tone::Bad);
         }
@@ -81,7 +81,7 @@ impl Diagram for Store {
         let has_versions = pen.shows("versions");
         let columns = self.columns(inner, pen);
         if has_versions {
-            self.heading(&columns, head, table, pen);
+            self.paint_heading(&columns, head, table, pen);
         }
         for (row, replica) in self.replicas.iter().enumerate() {
             let mut at = Point::new(inner.x, middle(row));
@@ -97,7 +97,7 @@ impl Diagram for Store {
             at.x += unit * 2.0;
             self.paint_value(replica, at, inner.right() - at.x, pen);
         }
-        self.footer(footer, has_versions, pen);
+        self.paint_footer(footer, has_versions, pen);
     }
 
     fn describe(&self) -> Vec<String> {
@@ -133,20 +133,20 @@ impl Store {
             .replicas
             .iter()
             .flat_map(|replica| replica.versions.iter().flatten());
-        let highest = versions.fold(99, |most, (version, _)| most.max(*version));
-        let least = pen.small(Tone::Ink).bold().width(&highest.to_string()) + 6.0;
+        let highest = versions.fold(99, |max, (version, _)| max.max(*version));
+        let min_width = pen.small(Tone::Ink).bold().width(&highest.to_string()) + 6.0;
         let within = within.split_left(pen.unit * 1.9).1;
-        let room = ((within.width / least) as usize).max(1);
-        let pages = self.keys.len().div_ceil(room).max(1);
+        let columns_max = ((within.width / min_width) as usize).max(1);
+        let pages = self.keys.len().div_ceil(columns_max).max(1);
         let page = self.keys.len().div_ceil(pages).max(1);
         let first = self.current.unwrap_or(0) / page * page;
-        let width = (within.width / page as f32).min(least.max(pen.unit * 5.0));
+        let width = (within.width / page as f32).min(min_width.max(pen.unit * 5.0));
         let keys = first..self.keys.len().min(first + page);
         keys.map(|key| (key, within.x + (key - first) as f32 * width, width))
             .collect()
     }
 
-    fn heading(&self, columns: &[Column], head: Rect, table: Rect, pen: &mut Pen) {
+    fn paint_heading(&self, columns: &[Column], head: Rect, table: Rect, pen: &mut Pen) {
         let y = head.center().y + 2.0;
         pen.text(
             "key",
@@ -168,13 +168,13 @@ impl Store {
     }
 
     fn paint_value(&self, replica: &Replica, at: Point, width: f32, pen: &mut Pen) {
-        let quiet = pen.small(Tone::Muted);
+        let muted = pen.small(Tone::Muted);
         if replica.is_down {
             let down = format!("{} is down", replica.name);
             let end = pen.text(&down, at, pen.small(Tone::Bad).bold()).right();
             if let Some(left) = replica.back_in {
                 let at = Point::new(end + pen.unit * 0.5, at.y);
-                pen.text(&format!("back in {}", seconds(left)), at, quiet);
+                pen.text(&format!("back in {}", seconds(left)), at, muted);
             }
         } else if let (Some(key), Some(value)) = (self.current, &replica.value) {
             let key = shortened(&self.keys[key], 16);
@@ -184,14 +184,14 @@ impl Store {
                     shortened(value, 16),
                     pen.small(Tone::Ink),
                 ),
-                None => (format!("{key} is missing"), "missing".into(), quiet),
+                None => (format!("{key} is missing"), "missing".into(), muted),
             };
             pen.text_within(&[&full, &short], at, style, width);
         }
     }
 
-    /// The monkey's countdown, and the legend of the versions where there is room beside it.
-    fn footer(&self, row: Rect, has_versions: bool, pen: &mut Pen) {
+    /// Draws the monkey's countdown and, if there is room beside it, the legend of the versions.
+    fn paint_footer(&self, row: Rect, has_versions: bool, pen: &mut Pen) {
         let unit = pen.unit;
         let y = row.center().y + 2.0;
         let left = self.next_kill.map_or(0.0, |(_, left)| left);
@@ -207,14 +207,14 @@ impl Store {
         if !has_versions || row.right() - end < unit * 8.0 {
             return;
         }
-        for (words, tone, from) in [("latest", WRITE, 7.4), ("stale", STALE, 3.6)] {
+        for (label, tone, from) in [("latest", WRITE, 7.4), ("stale", STALE, 3.6)] {
             let rect = Rect::new(
                 row.right() - from * unit,
                 y - unit * 0.62,
                 unit * 3.5,
                 unit * 1.24,
             );
-            pen.entry(rect, &[words], tone, tone == WRITE);
+            pen.entry(rect, &[label], tone, tone == WRITE);
         }
     }
 }
@@ -230,8 +230,8 @@ impl Replica {
             };
             let rect = Rect::around(middle, width / 2.0 - 1.0, pen.unit * 0.7);
             let tone = if is_latest { WRITE } else { STALE };
-            let words = format!("v{version}");
-            pen.entry(rect, &[&words, &words[1..]], tone, is_latest);
+            let label = format!("v{version}");
+            pen.entry(rect, &[&label, &label[1..]], tone, is_latest);
         }
     }
 }

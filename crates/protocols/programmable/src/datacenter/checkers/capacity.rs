@@ -20,7 +20,7 @@ use crate::datacenter::{DESIGN_VERBS, DataCenter, crashes};
 /// The repeats end when this many have had the same result: a majority of 11.
 const MAJORITY: u64 = 6;
 
-pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Breach> {
+pub fn keeps_up(lab: &Lab, min_rate: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     let Some(last) = run.system.attempts.last() else {
         return Err(Breach::new(
@@ -28,7 +28,7 @@ pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Breach> {
         ));
     };
     let attempts = run.system.attempts.iter().filter(|other| {
-        (other.design, other.entry) == (last.design, last.entry) && other.rate >= least
+        (other.design, other.entry) == (last.design, last.entry) && other.rate >= min_rate
     });
     let attempt = attempts.min_by(|a, b| a.rate.total_cmp(&b.rate));
     let attempt = attempt.unwrap_or(last);
@@ -54,17 +54,17 @@ pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Breach> {
     }
     // Only the latest simulation has a tally, so rewind a copy of the run to the end of the failed
     // one.
-    let mut then = lab.clone();
-    then.seek(ended, u64::MAX);
-    let (what, machine) = explain(then.scene(), attempt);
-    let found = format!(
-        "At {} requests/s, {what} The design also failed {failed} of {} repeats.",
+    let mut at_failure = lab.clone();
+    at_failure.seek(ended, u64::MAX);
+    let (failure, machine) = explain(at_failure.scene(), attempt);
+    let message = format!(
+        "At {} requests/s, {failure} The design also failed {failed} of {} repeats.",
         attempt.rate,
         survived + failed
     );
     let view = machine.map_or(StageView::Results, |_| StageView::Cluster);
     let line = machine.and_then(|id| lab.line_of(&run.name(id)));
-    Err(Breach::new(found)
+    Err(Breach::new(message)
         .at(ended)
         .on_node(machine)
         .in_view(view)
@@ -103,8 +103,8 @@ fn survives_repeat(lab: &Lab, attempt: &Attempt, seed: u64) -> bool {
     while repeat.now() < lab.now() {
         repeat.seek(repeat.now() + Span::from_secs(1), u64::MAX);
         let first = repeat.scene::<DataCenter>().system.attempts.first();
-        if let Some(over) = first.filter(|first| first.ended.is_some()) {
-            return over.survived();
+        if let Some(finished) = first.filter(|first| first.ended.is_some()) {
+            return finished.survived();
         }
     }
     false
@@ -116,7 +116,7 @@ fn explain(run: &Run, attempt: &Attempt) -> (String, Option<NodeId>) {
         if let Some(Shortfall::Overloaded(id)) =
             attempt.outcome.and_then(|outcome| outcome.shortfall)
         {
-            let work = workload(run, attempt, id);
+            let work = describe_load(run, attempt, id);
             return (format!("the queues kept growing. {work}"), Some(id));
         }
         let [sent, ok] = attempt.requests(run);
@@ -124,15 +124,15 @@ fn explain(run: &Run, attempt: &Attempt) -> (String, Option<NodeId>) {
     };
     let system = &run.system;
     let worker = overflow.worker;
-    let what = format!(
+    let failure = format!(
         "{}'s queue overflowed after {:.1} s.",
         run.name(worker),
         attempt.lasted(run.now()).as_secs_f64()
     );
-    let databases = &system.machine(worker).behind;
+    let databases = &system.machine(worker).backends;
     if databases.iter().all(|id| overflow.down.contains(id)) {
         return (
-            format!("{what} It had no database to save to."),
+            format!("{failure} It had no database to save to."),
             Some(worker),
         );
     }
@@ -142,24 +142,24 @@ fn explain(run: &Run, attempt: &Attempt) -> (String, Option<NodeId>) {
     let mut workers = system.all(Kind::Worker);
     let down = workers.find(|id| overflow.down.contains(id));
     let down = down.map_or(String::new(), |id| format!(" {} was down.", run.name(id)));
-    let work = workload(run, attempt, blamed.unwrap_or(worker));
-    (format!("{what}{down} {work}"), blamed)
+    let work = describe_load(run, attempt, blamed.unwrap_or(worker));
+    (format!("{failure}{down} {work}"), blamed)
 }
 
 /// Describes a machine's load in comparison with its capacity.
-fn workload(run: &Run, attempt: &Attempt, id: NodeId) -> String {
+fn describe_load(run: &Run, attempt: &Attempt, id: NodeId) -> String {
     let system = &run.system;
     let name = run.name(id);
     let kind = system.machine(id).kind;
     let rate = attempt.rate * system.share(id);
-    let most = limit(kind).floor();
+    let capacity = limit(kind).floor();
     if kind == Kind::Database {
-        let why = if rate > most {
+        let comparison = if rate > capacity {
             "and a database can save at most"
         } else {
             "so its workers often had to wait; it can save at most"
         };
-        return format!("{name} got about {rate:.0} updates per second, {why} {most}.");
+        return format!("{name} got about {rate:.0} updates per second, {comparison} {capacity}.");
     }
     let hot = system.tally.received.get(&(id, HOT_USER)).copied();
     let is_hot = hot.unwrap_or(0) * 2 > system.tally.received_by(id);
@@ -169,7 +169,7 @@ fn workload(run: &Run, attempt: &Attempt, id: NodeId) -> String {
         String::new()
     };
     format!(
-        "{name} got about {rate:.0} requests per second{from}. A worker can finish at most {most}, \
+        "{name} got about {rate:.0} requests per second{from}. A worker can finish at most {capacity}, \
          and needs spare time for bursts.{}",
         idle_workers(run)
     )

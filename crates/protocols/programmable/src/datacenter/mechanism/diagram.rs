@@ -28,8 +28,8 @@ impl Diagram for Site {
             } else {
                 43.0
             };
-            let fitting = (pen.area.width / across).min(pen.area.height / 13.5);
-            pen.unit = pen.unit.max(fitting.min(pen.unit * 1.9));
+            let fitted_unit = (pen.area.width / across).min(pen.area.height / 13.5);
+            pen.unit = pen.unit.max(fitted_unit.min(pen.unit * 1.9));
         }
         let is_stacked = Floor::is_stacked(self, pen.area, pen);
         // If there are few machines, trim the spare height so that they stay close to their
@@ -43,28 +43,28 @@ impl Diagram for Site {
         let spare = pen.area.height - pen.unit * (2.4 + 5.5 * rows as f32);
         let area = pen.area.inset(0.0, (spare / 2.0).max(0.0));
         let (head, mut area) = area.split_top(pen.unit * 1.4);
-        let mut shown = cluster.clone();
-        let mut floor = Floor::new(self, &mut shown, (area, is_stacked), pen);
+        let mut topology = cluster.clone();
+        let mut floor = Floor::new(self, &mut topology, (area, is_stacked), pen);
         if floor.workers.is_grid || !floor.workers.is_named {
             let legend;
             (area, legend) = area.split_bottom(pen.unit * 1.4);
-            floor = Floor::new(self, &mut shown, (area, is_stacked), pen);
+            floor = Floor::new(self, &mut topology, (area, is_stacked), pen);
             paint_legend(legend, pen);
         }
-        self.adapt(&mut shown, &mut floor, pen);
-        self.trunks(&floor, pen);
-        self.traffic(&shown, &floor, pen);
-        floor.layout.paint(&shown, pen);
-        for (worker, desk) in self.workers.iter().zip(&floor.desks) {
+        self.hide_custom_parts(&mut topology, &mut floor, pen);
+        self.paint_trunks(&floor, pen);
+        self.paint_traffic(&topology, &floor, pen);
+        floor.layout.paint(&topology, pen);
+        for (worker, rects) in self.workers.iter().zip(&floor.desks) {
             if pen.shows("queues") {
                 let waiting = cluster.nodes[worker.node].queue.unwrap_or(0);
-                paint_queue(worker, desk.1, waiting, pen);
+                paint_queue(worker, rects.1, waiting, pen);
             }
             if cluster.nodes[worker.node].status == NodeStatus::Up
                 && floor.workers.is_named
                 && !floor.workers.is_grid
             {
-                paint_desk(worker, desk.0, pen);
+                paint_activity(worker, rects.0, pen);
             }
         }
         if pen.shows("connections") {
@@ -74,7 +74,7 @@ impl Diagram for Site {
                 }
             }
         }
-        self.headings(&floor, (head, is_stacked), pen);
+        self.paint_headings(&floor, (head, is_stacked), pen);
     }
 
     fn describe(&self) -> Vec<String> {
@@ -93,14 +93,14 @@ impl Site {
     }
 
     /// Takes out of the cluster the names, queues and links that this diagram draws in its own way.
-    fn adapt(&self, shown: &mut Topology, floor: &mut Floor, pen: &Pen) {
-        label_once(shown);
-        let mut in_grid = vec![false; shown.nodes.len()];
+    fn hide_custom_parts(&self, topology: &mut Topology, floor: &mut Floor, pen: &Pen) {
+        label_once(topology);
+        let mut in_grid = vec![false; topology.nodes.len()];
         for worker in &self.workers {
-            let node = &mut shown.nodes[worker.node];
+            let node = &mut topology.nodes[worker.node];
             node.queue = None;
-            node.tone = worker.does.tone();
-            node.filled = worker.does != Does::Nothing;
+            node.tone = worker.activity.tone();
+            node.filled = worker.activity != Does::Nothing;
             if !node.filled {
                 node.tone = Tone::Muted;
             }
@@ -113,7 +113,7 @@ impl Site {
             in_grid[worker.node] = floor.workers.is_grid;
         }
         for database in &self.databases {
-            let node = &mut shown.nodes[database.node];
+            let node = &mut topology.nodes[database.node];
 
             node.queue = None;
             node.filled = database.connections.iter().any(Option::is_some);
@@ -131,16 +131,16 @@ impl Site {
             in_grid[database.node] = floor.databases.is_grid;
         }
         for node in self.balancers.iter().filter(|_| !floor.balancers.is_named) {
-            shown.nodes[*node].label = Label::default();
+            topology.nodes[*node].label = Label::default();
         }
         let is_drawn = |node: u32| !in_grid[node as usize];
-        shown
+        topology
             .links
             .retain(|link| link.cut || is_drawn(link.a) && is_drawn(link.b));
     }
 
     /// Draws one wide link in place of all the links into a grid of machines.
-    fn trunks(&self, floor: &Floor, pen: &mut Pen) {
+    fn paint_trunks(&self, floor: &Floor, pen: &mut Pen) {
         let stroke = Stroke::new(Tone::Muted, pen.unit * 0.3).faded(0.25);
         let side = |tier: &Tier, across: f32| tier.rect.at(across, 0.5);
         let workers = &floor.workers;
@@ -170,11 +170,11 @@ impl Site {
     }
 
     /// Lights the links that a request has just crossed or on which a save is outstanding.
-    fn traffic(&self, shown: &Topology, floor: &Floor, pen: &mut Pen) {
+    fn paint_traffic(&self, topology: &Topology, floor: &Floor, pen: &mut Pen) {
         let unit = pen.unit;
-        let mut light = |from: usize, to: usize, stroke: Stroke| {
+        let mut highlight = |from: usize, to: usize, stroke: Stroke| {
             let ends = (from.min(to) as u32, from.max(to) as u32);
-            if shown
+            if topology
                 .links
                 .iter()
                 .any(|link| (link.a, link.b) == ends && !link.cut)
@@ -187,15 +187,15 @@ impl Site {
         if let Some(entry) = self.entry {
             let mut brightest = 0.0;
             for worker in self.workers.iter().filter(|worker| worker.glow > 0.0) {
-                light(entry, worker.node, request(worker.glow));
+                highlight(entry, worker.node, request(worker.glow));
                 brightest = worker.glow.max(brightest);
             }
             if brightest > 0.0 {
-                light(0, entry, request(brightest));
+                highlight(0, entry, request(brightest));
             }
         }
         for (balancer, worker) in &self.unhealthy {
-            light(
+            highlight(
                 *balancer,
                 *worker,
                 Stroke::new(Tone::Bad, unit * 0.13).dashed(Dash::Dotted),
@@ -204,10 +204,10 @@ impl Site {
         for database in &self.databases {
             let waits = Stroke::new(Does::Waits.tone(), unit * 0.13).dashed(Dash::Dashed);
             for worker in &database.waiting {
-                light(*worker, database.node, waits);
+                highlight(*worker, database.node, waits);
             }
             for (worker, _) in database.connections.iter().flatten() {
-                light(
+                highlight(
                     *worker,
                     database.node,
                     Stroke::new(Does::Saves.tone(), unit * 0.2),
@@ -223,7 +223,8 @@ impl Site {
         }
     }
 
-    /// Each connection is a bar that fills while it saves, with the worker that holds it.
+    /// Draws each connection as a bar that fills while it saves, labelled with the worker that
+    /// holds it.
     fn paint_pool(&self, database: &Database, pool: Rect, pen: &mut Pen) {
         let height = pool.height / database.connections.len() as f32;
         for (index, connection) in database.connections.iter().enumerate() {
@@ -248,10 +249,10 @@ impl Site {
         }
     }
 
-    fn headings(&self, floor: &Floor, (row, is_stacked): (Rect, bool), pen: &mut Pen) {
+    fn paint_headings(&self, floor: &Floor, (row, is_stacked): (Rect, bool), pen: &mut Pen) {
         let y = row.center().y - 1.0;
         let gap = pen.unit * 0.6;
-        let quiet = pen.small(Tone::Muted);
+        let plain = pen.small(Tone::Muted);
         let strong = pen.small(Tone::Ink).bold();
         let workers = floor.workers.rect;
         let databases = floor.databases.rect;
@@ -272,7 +273,7 @@ impl Site {
             pen.text_within(
                 &wordings,
                 Point::new(workers.x, y),
-                quiet,
+                plain,
                 start - workers.x - gap,
             );
         }
@@ -292,13 +293,14 @@ impl Site {
         let end = pen.opaque_text(&count, at, strong.centered()).right();
         if pen.shows("connections") && end + gap <= databases.right() {
             let at = Point::new(databases.right(), y);
-            let room = databases.right() - end - gap;
-            pen.text_within(&["Connections", ""], at, quiet.right(), room);
+            let available_width = databases.right() - end - gap;
+            pen.text_within(&["Connections", ""], at, plain.right(), available_width);
         }
     }
 }
 
-/// The saves that wait for a connection: a dot for each, or their number if the dots do not fit.
+/// Draws the saves that wait for a connection: a dot for each, or their number if the dots do not
+/// fit.
 fn paint_saves(tray: Rect, waiting: usize, pen: &mut Pen) {
     let tone = Does::Waits.tone();
     let style = pen.small(tone).bold().centered();
@@ -318,7 +320,7 @@ fn paint_saves(tray: Rect, waiting: usize, pen: &mut Pen) {
     pen.reserve(tray);
 }
 
-/// A tray with one place for each request that may wait.
+/// Draws a worker's queue as a tray, with one slot for each request that may wait.
 fn paint_queue(worker: &Worker, tray: Rect, waiting: u32, pen: &mut Pen) {
     let (edge, dot) = if worker.has_overflowed {
         (pen.outline(Tone::Bad), Tone::Bad)
@@ -352,34 +354,34 @@ fn paint_queue(worker: &Worker, tray: Rect, waiting: u32, pen: &mut Pen) {
 }
 
 /// Draws a worker's current activity and, if there is room, the user whose request it is handling.
-fn paint_desk(worker: &Worker, desk: Rect, pen: &mut Pen) {
-    let (tone, opacity) = match worker.does {
+fn paint_activity(worker: &Worker, rect: Rect, pen: &mut Pen) {
+    let (tone, opacity) = match worker.activity {
         Does::Nothing => (Tone::Muted, 0.07),
-        does => (does.tone(), 0.16),
+        activity => (activity.tone(), 0.16),
     };
-    for ground in [Tone::Paper.into(), Paint::new(tone, opacity)] {
-        pen.list.rect(desk, 4.0, Some(ground), None);
+    for background in [Tone::Paper.into(), Paint::new(tone, opacity)] {
+        pen.list.rect(rect, 4.0, Some(background), None);
     }
-    pen.reserve(desk);
-    let word = worker.does.word();
-    let doing = pen.small(tone).centered();
-    let quiet = pen.small(Tone::Ink).centered();
+    pen.reserve(rect);
+    let word = worker.activity.word();
+    let activity_style = pen.small(tone).centered();
+    let plain = pen.small(Tone::Ink).centered();
     // The layout depends on the longest name, so that it does not flicker from user to user.
-    let longest = quiet.width("alexandra");
+    let longest = plain.width("alexandra");
     let (first, second) = match worker.user {
-        Some(_) if desk.height >= pen.unit * 2.1 && longest <= desk.width => {
+        Some(_) if rect.height >= pen.unit * 2.1 && longest <= rect.width => {
             let lift = pen.unit * 0.5;
             (
-                desk.center().moved(0.0, -lift),
-                desk.center().moved(0.0, lift),
+                rect.center().moved(0.0, -lift),
+                rect.center().moved(0.0, lift),
             )
         }
-        Some(_) if longest * 2.0 <= desk.width => (desk.at(0.24, 0.5), desk.at(0.72, 0.5)),
-        _ => return pen.text_within(&[word], desk.center(), doing, desk.width),
+        Some(_) if longest * 2.0 <= rect.width => (rect.at(0.24, 0.5), rect.at(0.72, 0.5)),
+        _ => return pen.text_within(&[word], rect.center(), activity_style, rect.width),
     };
-    pen.text(word, first, doing);
+    pen.text(word, first, activity_style);
     if let Some(user) = worker.user {
-        pen.text(&user.to_string(), second, quiet);
+        pen.text(&user.to_string(), second, plain);
     }
 }
 
@@ -387,14 +389,14 @@ fn paint_desk(worker: &Worker, desk: Rect, pen: &mut Pen) {
 fn paint_legend(row: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let mut at = row.at(0.0, 0.6);
-    for does in Does::ALL {
+    for activity in Does::ALL {
         let swatch = Rect::around(at.moved(unit * 0.6, 0.0), unit * 0.5, unit * 0.35);
-        let fill = Paint::new(does.tone(), 0.16);
-        let edge = pen.outline(does.tone());
+        let fill = Paint::new(activity.tone(), 0.16);
+        let edge = pen.outline(activity.tone());
         pen.list.rect(swatch, 4.0, Some(fill), Some(edge));
         let style = pen.small(Tone::Muted);
         at.x = pen
-            .text(does.word(), at.moved(unit * 1.5, 0.0), style)
+            .text(activity.word(), at.moved(unit * 1.5, 0.0), style)
             .right()
             + unit;
     }

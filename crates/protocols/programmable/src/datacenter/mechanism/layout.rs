@@ -7,7 +7,7 @@ use faultline_view::{NodeKind, Topology};
 use super::Site;
 
 /// The least height of a row that holds text, in units.
-const ROW: f32 = 1.45;
+const ROW_HEIGHT_MIN: f32 = 1.45;
 
 /// The cells of one kind of machine.
 pub struct Tier {
@@ -21,15 +21,15 @@ pub struct Tier {
 
 impl Tier {
     /// Uses one column if all machines fit with their names. Otherwise uses several, each at least
-    /// `least_width` units wide, or else a grid without names.
-    fn new(rect: Rect, count: usize, least_width: f32, unit: f32) -> Self {
+    /// `min_width` units wide, or else a grid without names.
+    fn new(rect: Rect, count: usize, min_width: f32, unit: f32) -> Self {
         let mut columns = count
-            .div_ceil(((rect.height / (ROW * unit)) as usize).max(1))
+            .div_ceil(((rect.height / (ROW_HEIGHT_MIN * unit)) as usize).max(1))
             .max(1);
-        let is_named = columns == 1 || rect.width / columns as f32 >= least_width * unit;
+        let is_named = columns == 1 || rect.width / columns as f32 >= min_width * unit;
         if !is_named {
-            let fitting = (count as f32 * rect.width / rect.height / 3.5).sqrt();
-            columns = (fitting as usize).max(2);
+            let fitted_columns = (count as f32 * rect.width / rect.height / 3.5).sqrt();
+            columns = (fitted_columns as usize).max(2);
         }
         let rows = count.div_ceil(columns).max(1);
         let (width, height) = (rect.width / columns as f32, rect.height / rows as f32);
@@ -54,6 +54,7 @@ impl Tier {
     }
 }
 
+/// The positions of everything in the data centre's diagram.
 pub struct Floor {
     pub layout: ClusterLayout,
     pub balancers: Tier,
@@ -80,7 +81,7 @@ impl Floor {
     ) -> Self {
         let unit = pen.unit;
         let width = area.width.min(unit * 76.0);
-        let room = Rect::around(area.center(), width / 2.0, area.height / 2.0);
+        let bounds = Rect::around(area.center(), width / 2.0, area.height / 2.0);
         // The shares of the width at which the balancers are centred, the workers begin and end,
         // and the databases begin.
         let is_tight = width < unit * 42.0;
@@ -91,19 +92,19 @@ impl Floor {
         };
         let strip = |from: f32, to: f32| {
             Rect::new(
-                room.x + width * from,
-                room.y,
+                bounds.x + width * from,
+                bounds.y,
                 width * (to - from),
-                room.height,
+                bounds.height,
             )
         };
         let radius = (unit * 1.5).min(width * if is_stacked { 0.075 } else { 0.05 });
-        let mut users = room.at(0.05, 0.5);
-        let mut entrance = Rect::around(room.at(middle, 0.5), radius * 1.2, room.height / 2.0);
+        let mut users = bounds.at(0.05, 0.5);
+        let mut entrance = Rect::around(bounds.at(middle, 0.5), radius * 1.2, bounds.height / 2.0);
         if is_tight {
             users.x = entrance.center().x;
             if !site.balancers.is_empty() {
-                users.y = room.y + radius * 0.8;
+                users.y = bounds.y + radius * 0.8;
                 entrance = entrance.split_top(unit * 4.0).1;
             }
         }
@@ -111,9 +112,14 @@ impl Floor {
         let mut databases = strip(last, 1.0);
         if is_stacked {
             let band = |rect: Rect, top: f32, share: f32| {
-                Rect::new(rect.x, room.at(0.0, top).y, rect.width, room.height * share)
+                Rect::new(
+                    rect.x,
+                    bounds.at(0.0, top).y,
+                    rect.width,
+                    bounds.height * share,
+                )
             };
-            users = room.at(0.08, 0.0).moved(0.0, radius * 0.85);
+            users = bounds.at(0.08, 0.0).moved(0.0, radius * 0.85);
             workers = band(strip(0.18, 1.0), 0.27, 0.32);
             databases = band(strip(0.38, 0.96), 0.66, 0.26);
         }
@@ -149,19 +155,20 @@ impl Floor {
                 (false, false) => [cell.width * 0.16, pitch * 0.4],
             };
             let (rest, body) = cell.split_right(2.0 * half[0]);
-            let has_desk = !floor.workers.is_grid;
-            let (tray, desk) = rest.split_left(rest.width * if has_desk { 0.52 } else { 1.0 });
+            let shows_activity = !floor.workers.is_grid;
+            let (tray, activity_rect) =
+                rest.split_left(rest.width * if shows_activity { 0.52 } else { 1.0 });
             let tray = tray_in(tray.inset(0.0, pitch * 0.1), unit * 0.68);
-            let desk = Rect::around(
-                desk.center().moved(-1.0, 0.0),
-                desk.width / 2.0 - 1.0,
+            let activity_rect = Rect::around(
+                activity_rect.center().moved(-1.0, 0.0),
+                activity_rect.width / 2.0 - 1.0,
                 half[1].min(unit * 1.2),
             );
             let spot = &mut spots[worker.node];
             spot.fill(Rect::around(body.center(), half[0], half[1]));
             spot.tray = Some(tray);
             spot.side = Side::Left;
-            floor.desks.push((desk, tray));
+            floor.desks.push((activity_rect, tray));
         }
         for (database, cell) in site.databases.iter().zip(&floor.databases.cells) {
             let half = (cell.width * 0.18).min(unit * 1.9);
@@ -187,8 +194,8 @@ impl Floor {
     }
 }
 
-fn tray_in(room: Rect, half_height: f32) -> Rect {
-    let half = (room.height / 2.0).min(half_height);
-    let middle = Point::new(room.center().x - 1.5, room.center().y);
-    Rect::around(middle, room.width / 2.0 - 1.5, half)
+fn tray_in(bounds: Rect, half_height: f32) -> Rect {
+    let half = (bounds.height / 2.0).min(half_height);
+    let middle = Point::new(bounds.center().x - 1.5, bounds.center().y);
+    Rect::around(middle, bounds.width / 2.0 - 1.5, half)
 }

@@ -1,5 +1,6 @@
-//! The node host: servers, services and clients that exchange the messages of
-//! [Maelstrom](https://github.com/jepsen-io/maelstrom), and a judge of what the clients see.
+//! The node host, which runs servers, services and clients that exchange the messages of
+//! [Maelstrom](https://github.com/jepsen-io/maelstrom). Its judge records the history that the
+//! clients see, and checks it.
 //!
 //! It has one implementation each of the client, the server and the judge, and a module for each
 //! workload. The systems `lab`, `maelstrom` and `stdio` are [profiles](Profile) of the host. Each
@@ -68,7 +69,7 @@ pub trait Profile: System<Process = Node<Self>> + Debug {
         None
     }
 
-    /// The time from one turn to the next.
+    /// The time between a client's turns to send a request.
     fn pause(_: &Settings, _: Time, _: &mut Stream) -> Span {
         Span::MAX
     }

@@ -121,8 +121,8 @@ impl System for Hosted {
         run.config().class(node).is_reliable
     }
 
-    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        commands::read(&self.setup, words, names).or_else(|| commands::role_fault(words, names))
+    fn command(&self, value: &Words, names: Names) -> ReadCommand<Self> {
+        commands::read(&self.setup, value, names).or_else(|| commands::role_fault(value, names))
     }
 
     fn on_line(&mut self, world: &World<Machine>, node: NodeId, line: &Line) {
@@ -167,7 +167,7 @@ impl System for Hosted {
 
     fn view(run: &Scene<Self>) -> View {
         let (mut cluster, mechanism) = mechanism::view(run);
-        let id = |place: u32| run.config().find(&cluster.nodes[place as usize].name);
+        let id = |index: u32| run.config().find(&cluster.nodes[index as usize].name);
         settings::line_up(&mut cluster.messages, |from, to| {
             id(from)
                 .zip(id(to))
@@ -208,8 +208,8 @@ impl System for Hosted {
         let counts = run.counts();
         let names = Self::METRICS.iter().map(|spec| spec.name.into());
         let values = [counts.sent, counts.delivered, counts.dropped].map(Into::into);
-        let own = run.system.observer.metrics.iter().cloned();
-        own.chain(names.zip(values)).collect()
+        let protocol_metrics = run.system.observer.metrics.iter().cloned();
+        protocol_metrics.chain(names.zip(values)).collect()
     }
 
     /// The nodes' log, then the metrics and the properties.
@@ -227,7 +227,7 @@ impl System for Hosted {
         }
         for invariant in observer.invariants {
             let _ = match observer.violation(&invariant.name) {
-                Some(why) => writeln!(out, "{} is violated. {why}", invariant.name),
+                Some(reason) => writeln!(out, "{} is violated. {reason}", invariant.name),
                 None => writeln!(out, "{} holds.", invariant.name),
             };
         }
@@ -238,6 +238,6 @@ impl System for Hosted {
     }
 }
 
-fn text(words: &str) -> Datum {
-    Datum::Text(words.to_owned())
+fn text(value: &str) -> Datum {
+    Datum::Text(value.to_owned())
 }

@@ -65,12 +65,12 @@ pub static INFO: SystemInfo = SystemInfo {
 /// Whether a run that names the system `lab` needs this one instead, because it has a setting that
 /// only this one accepts. The program's text makes no difference.
 pub fn is_needed(params: &[(String, String)], _program: &str) -> bool {
-    let is_known_to = |system: &SystemInfo, (name, value): &(String, String)| {
+    let is_accepted_by = |system: &SystemInfo, (name, value): &(String, String)| {
         let mut specs = system.params.iter();
         specs.any(|spec| spec.name == name && spec.parse(value).is_ok())
     };
     let lab = &crate::own_nodes::INFO;
-    let is_only_here = |param| is_known_to(&INFO, param) && !is_known_to(lab, param);
+    let is_only_here = |param| is_accepted_by(&INFO, param) && !is_accepted_by(lab, param);
     params.iter().any(is_only_here)
 }
 
@@ -122,8 +122,8 @@ impl Maelstrom {
     /// The given quantile of the time until a set's value appeared in every read.
     fn stable_latency(&self, share: f64) -> Span {
         let all = &self.stable_latencies;
-        let place = (all.len() as f64 * share) as usize;
-        all.get(place).or(all.last()).copied().unwrap_or_default()
+        let index = (all.len() as f64 * share) as usize;
+        all.get(index).or(all.last()).copied().unwrap_or_default()
     }
 
     fn conclude(&mut self) {
@@ -179,8 +179,8 @@ fn isolate(words: &Words, names: Names) -> Result<OwnCommand<Maelstrom>, Command
     let text = format!("isolate {}", names.of(node));
     Ok(OwnCommand::new(text, move |run: &mut Scene<Maelstrom>| {
         if run.config().role(node) != Role::Server {
-            let why = "isolate takes a node that runs the program; for others, use partition";
-            return Err(CommandError(why.into()));
+            let reason = "isolate takes a node that runs the program; for others, use partition";
+            return Err(CommandError(reason.into()));
         }
         let others = run.config().servers().filter(|other| *other != node);
         for fault in others.flat_map(|other| cuts(node, other)) {

@@ -84,8 +84,8 @@ impl Judge {
         self.writes.iter().filter(|(_, stored)| *stored).count()
     }
 
-    fn record_mistake(&mut self, why: String) {
-        self.fault.get_or_insert(why.into());
+    fn record_mistake(&mut self, explanation: String) {
+        self.fault.get_or_insert(explanation.into());
     }
 
     /// Records the result of `write_quorum`. `copies` is the number of replicas that have the
@@ -165,7 +165,7 @@ impl Judge {
     /// The explanation of the verdict.
     pub fn reason(&self, kills: usize) -> Label {
         match &self.fault {
-            Some(why) => why.clone(),
+            Some(explanation) => explanation.clone(),
             None if self.passes(kills) => "It survived.".into(),
             None if self.writes.is_empty() => {
                 "Nobody writes: end your program with survive(write_quorum, read_quorum).".into()

@@ -139,7 +139,7 @@ impl Event {
                 let attempt = &run.system.attempts[index];
                 let rate = attempt.rates();
                 match failure(run, attempt) {
-                    Some(why) => format!("The site fails at {rate} requests/s: {why}."),
+                    Some(reason) => format!("The site fails at {rate} requests/s: {reason}."),
                     None => format!("The site keeps up with {rate} requests/s to the end."),
                 }
             }

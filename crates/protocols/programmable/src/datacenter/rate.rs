@@ -35,8 +35,8 @@ impl DataCenter {
     #[doc(hidden)]
     pub fn programs_rate(&self, settings: &Settings) -> Option<f64> {
         let rate = self.attempts.last()?.rate;
-        let is_own = rate != settings.fixed_rate().unwrap_or(settings.rate);
-        (is_own && settings.rate < RATE_MAX).then_some(rate)
+        let is_programs_choice = rate != settings.fixed_rate().unwrap_or(settings.rate);
+        (is_programs_choice && settings.rate < RATE_MAX).then_some(rate)
     }
 }
 
@@ -50,8 +50,8 @@ pub fn read(words: &Words) -> Result<OwnCommand<DataCenter>, CommandError> {
 
 fn apply(run: &mut Scene<DataCenter>, rate: f64) -> Result<(), CommandError> {
     if !run.system.can_change_rate(run.config()) {
-        let why = "the rate can change only during a simulation, and not in a search or a test";
-        return Err(CommandError(why.into()));
+        let reason = "the rate can change only during a simulation, and not in a search or a test";
+        return Err(CommandError(reason.into()));
     }
     run.ask(USERS, Order::Rate(rate))?;
     run.reconfigure(live::RATE_MARK).rate = rate;

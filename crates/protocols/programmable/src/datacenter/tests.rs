@@ -15,7 +15,7 @@ fn one_worker_answers_all_users_at_twenty_requests_a_second() {
 }
 
 #[test]
-fn a_queue_overflows_at_forty_and_the_machine_is_named() {
+fn a_queue_overflows_at_forty_requests_a_second_and_its_worker_is_named() {
     let lab = play::<DataCenter>("rate=40", "", "60s", 1);
     assert_eq!(number(&lab, "overflowed"), 1.0);
     assert!(
@@ -42,10 +42,10 @@ fn a_worker_whose_database_is_down_is_charted_as_stuck() {
 }
 
 #[test]
-fn the_stage_shows_the_least_traffic_that_was_too_much() {
+fn the_stage_shows_the_lowest_rate_that_failed() {
     let commands = "45s simulate W1 40; 50s simulate W1 30; 60s simulate W1 10";
     let lab = play::<DataCenter>("", commands, "58s", 1);
-    let is_shown = |lab: &faultline_runtime::Lab, words: &str| says(&lab.view(), words);
+    let is_shown = |lab: &faultline_runtime::Lab, phrase: &str| says(&lab.view(), phrase);
     assert!(is_shown(&lab, "At 30"), "{}", lab.text());
     // While the next simulation runs, the results show it instead of the failed one.
     let lab = play::<DataCenter>("", commands, "61s", 1);
@@ -55,9 +55,9 @@ fn the_stage_shows_the_least_traffic_that_was_too_much() {
 }
 
 #[test]
-fn a_profile_in_pieces_is_shown_as_such() {
-    let bought = "42s database; 42s worker DB2; 42s balancer W1,W2; 43s simulate LB1 30";
-    let commands = format!("{bought}; 90s lookup siddiqui; 91s simulate W1 10");
+fn a_lookup_shows_that_a_profile_is_split_across_databases() {
+    let purchases = "42s database; 42s worker DB2; 42s balancer W1,W2; 43s simulate LB1 30";
+    let commands = format!("{purchases}; 90s lookup siddiqui; 91s simulate W1 10");
     let lab = play::<DataCenter>("", &commands, "90s", 1);
     assert!(says(&lab.view(), "part of siddiqui's profile"));
     let lab = play::<DataCenter>("", &commands, "92s", 1);
@@ -134,8 +134,8 @@ fn only_the_design_challenge_shows_a_score() {
 /// simulation is over.
 fn behind_one_database(workers: usize) -> String {
     let names: Vec<_> = (1..=workers).map(|number| format!("W{number}")).collect();
-    let bought = "50s worker DB1; ".repeat(workers - 1);
-    format!("{bought}50s balancer {}", names.join(","))
+    let purchases = "50s worker DB1; ".repeat(workers - 1);
+    format!("{purchases}50s balancer {}", names.join(","))
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn a_later_simulation_does_not_change_the_score_of_an_earlier_one() {
 }
 
 #[test]
-fn the_charts_and_the_story_show_a_queue_filling_up() {
+fn the_charts_and_the_events_show_a_queue_filling_up() {
     let lab = play::<DataCenter>("rate=40", "", "60s", 1);
     let view = lab.view();
     let charts = view.stage.charts();

@@ -203,10 +203,10 @@ impl User {
 
     /// Finds a user by name, ignoring case.
     pub fn named(name: &str) -> Option<Self> {
-        let place = NAMES
+        let index = NAMES
             .iter()
             .position(|known| known.eq_ignore_ascii_case(name));
-        place.map(|place| User(place as u16))
+        index.map(|index| User(index as u16))
     }
 }
 

@@ -1,4 +1,5 @@
-//! The keys and values that a finding is about, which must survive when its requests are abridged.
+//! The keys and values that a checker's finding is about. They are always kept when the finding's
+//! requests are abridged for quoting.
 
 use faultline_runtime::code::Datum;
 
@@ -24,34 +25,34 @@ impl Accused {
         self.keys.is_empty() || self.keys.iter().any(|accused| accused == key)
     }
 
-    /// Formats a list, keeping its accused elements and then the last others, up to `most` in all.
-    pub fn list(&self, elements: &[Datum], most: usize) -> String {
-        let written: Vec<_> = elements.iter().map(Datum::to_string).collect();
-        format!("[{}]", self.select(elements, &written, most))
+    /// Formats a list, keeping its accused elements and then the last others, up to `max_items` in all.
+    pub fn list(&self, elements: &[Datum], max_items: usize) -> String {
+        let formatted: Vec<_> = elements.iter().map(Datum::to_string).collect();
+        format!("[{}]", self.select(elements, &formatted, max_items))
     }
 
     /// Like `list`, for a poll's `[offset, message]` pairs, and without the outer brackets.
-    pub fn pairs(&self, pairs: &[Datum], most: usize) -> String {
+    pub fn pairs(&self, pairs: &[Datum], max_items: usize) -> String {
         let message = |pair| items(Some(pair)).last().map(Datum::to_string);
-        let written: Vec<_> = pairs
+        let formatted: Vec<_> = pairs
             .iter()
             .map(|pair| message(pair).unwrap_or_default())
             .collect();
-        self.select(pairs, &written, most)
+        self.select(pairs, &formatted, max_items)
     }
 
-    /// Abridges a list to `most` items, keeping the accused values. Only two occurrences of each
+    /// Abridges a list to `max_items` items, keeping the accused values. Only two occurrences of each
     /// must be kept, since that is enough to show a duplicate.
-    fn select(&self, all: &[Datum], written: &[String], most: usize) -> String {
-        let mut kept = Vec::new();
+    fn select(&self, all: &[Datum], formatted: &[String], max_items: usize) -> String {
+        let mut required = Vec::new();
         for value in &self.values {
-            kept.extend(
+            required.extend(
                 (0..all.len())
-                    .filter(|index| written[*index] == *value)
+                    .filter(|index| formatted[*index] == *value)
                     .take(2),
             );
         }
-        selection(all, most, &|index| kept.contains(&index))
+        selection(all, max_items, &|index| required.contains(&index))
     }
 }
 

@@ -23,12 +23,12 @@ pub struct Client<P: Profile> {
     /// How often it has tried its final read.
     pub final_attempts: u32,
     pub session: P::Session,
-    open: Option<Open>,
+    open: Option<OpenRequest>,
     next_turn: Option<TimerId>,
 }
 
 #[derive(Clone, Debug)]
-struct Open {
+struct OpenRequest {
     request: Body,
     timeout: TimerId,
     /// A request of `lin-kv`, as the linearizability checker knows it.
@@ -133,12 +133,12 @@ impl<P: Profile> Client<P> {
             is_final: self.final_attempts > 0,
         });
         let wait = out.config().timeout;
-        let early =
+        let early_timer =
             P::SETS_TIMERS_FIRST.then(|| out.set_timer(Timer::Overdue { question: id }, wait));
         send(self.server, request.clone(), out);
-        self.open = Some(Open {
+        self.open = Some(OpenRequest {
             request,
-            timeout: early.unwrap_or_else(|| out.set_timer(Timer::Timeout, wait)),
+            timeout: early_timer.unwrap_or_else(|| out.set_timer(Timer::Timeout, wait)),
             operation,
         });
     }
@@ -154,7 +154,7 @@ impl<P: Profile> Client<P> {
         };
         let outcome = schema::read::<P>(out.config(), &open.request, response);
         match &outcome {
-            Outcome::Invalid(_, why) if !P::IS_STRICT => out.log(Line::Invalid(why.clone())),
+            Outcome::Invalid(_, reason) if !P::IS_STRICT => out.log(Line::Invalid(reason.clone())),
             // Another node may be the leader, so try the nodes in turn until the request times out.
             Outcome::Rejected(_) if P::FAILS_OVER && open.operation.is_some() => {
                 self.server = out.config().server_of(from.0 + 1);

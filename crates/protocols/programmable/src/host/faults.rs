@@ -9,7 +9,7 @@ use super::settings::{STARTS, Settings};
 
 /// The interval between crashes, and the time until a crashed node restarts.
 const CRASH_EVERY: Span = Span::from_secs(3);
-const BACK_AFTER: Span = Span::from_secs(1);
+const RESTART_AFTER: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Trouble {
@@ -53,10 +53,10 @@ pub fn script<P: Profile>(
         Trouble::Crashes => {
             let mut next = Time::ZERO + STARTS + CRASH_EVERY;
             let mut node = NodeId(0);
-            while next + BACK_AFTER < settings.ends() {
+            while next + RESTART_AFTER < settings.ends() {
                 let empty_disk = false;
                 add(next, Fault::Crash { node });
-                add(next + BACK_AFTER, Fault::Restart { node, empty_disk });
+                add(next + RESTART_AFTER, Fault::Restart { node, empty_disk });
                 next += CRASH_EVERY;
                 node = settings.server_of(node.0 + 1);
             }

@@ -54,7 +54,7 @@ impl Finding {
     /// A finding about these requests, of which the last is blamed.
     pub fn new(name: &str, text: String, history: &History, requests: &[usize]) -> Self {
         let blamed = requests.last().copied();
-        let ends = requests.iter().filter_map(|place| history[*place].end);
+        let ends = requests.iter().filter_map(|index| history[*index].end);
         let mut requests = requests.to_vec();
         let at = ends.max();
         requests.sort();
@@ -65,11 +65,11 @@ impl Finding {
             text,
             requests,
             blamed,
-            node: blamed.map_or(NodeId(0), |place| history[place].node),
+            node: blamed.map_or(NodeId(0), |index| history[index].node),
             accused: Accused::default(),
             figure: 0,
             at,
-            line: blamed.and_then(|place| history[place].replied.as_ref()?.1.1),
+            line: blamed.and_then(|index| history[index].replied.as_ref()?.1.1),
         }
     }
 
@@ -129,7 +129,7 @@ impl Verdict {
     pub fn reason(&self, settings: &Settings, now: Time) -> String {
         match self {
             Self::Incorrect(finding) | Self::Unavailable(finding) => finding.sentence(),
-            Self::Undecided(why) => why.to_string(),
+            Self::Undecided(reason) => reason.to_string(),
             Self::Running => {
                 let end = settings.final_reads().max(now) + settings.timeout;
                 let until = end.as_secs_f64().ceil() as u64;

@@ -1,4 +1,5 @@
-//! The clients' requests with their outcomes, and how to put them into words.
+//! The history of the clients' requests with their outcomes, and functions that describe them in
+//! text.
 
 use std::rc::Rc;
 
@@ -110,7 +111,7 @@ impl Request {
             "w" => format!("write k{key}={value}"),
             "append" => format!("append {value} to k{key}"),
             _ if self.is_ok() => {
-                format!("read k{key}={}", value_words(value, 4, settings, accused))
+                format!("read k{key}={}", format_value(value, 4, settings, accused))
             }
             _ => format!("read k{key}"),
         }
@@ -120,16 +121,16 @@ impl Request {
     pub fn words(&self, settings: &Settings, accused: &Accused) -> String {
         let field = |name| self.body.get(name).map(plain).unwrap_or_default();
         let offsets = |word| {
-            keyed(self.body.get("offsets"), accused, &|at| {
+            format_dict(self.body.get("offsets"), accused, &|at| {
                 format!("{word} {at}")
             })
         };
         match self.body.kind() {
             "txn" => {
                 let operations = self.quoted_operations(accused).into_iter().take(8);
-                let words =
+                let text =
                     operations.map(|operation| self.operation_words(operation, settings, accused));
-                cut(&words.collect::<Vec<_>>().join(", "), 100, accused)
+                shorten_quote(&text.collect::<Vec<_>>().join(", "), 100, accused)
             }
             "send" => {
                 let key = self.body.get("key").map(log_words).unwrap_or_default();
@@ -140,12 +141,12 @@ impl Request {
             "list_committed_offsets" => "list commits".into(),
             kind => {
                 let fields = self.body.fields().filter(|(name, _)| *name != "msg_id");
-                fields.fold(kind.into(), |words, (name, value)| match (name, value) {
+                fields.fold(kind.into(), |text, (name, value)| match (name, value) {
                     ("key", Datum::Int(key)) => {
-                        format!("{words} {}", settings.key_name(*key))
+                        format!("{text} {}", settings.key_name(*key))
                     }
-                    ("from" | "to", _) => format!("{words} {name} {value}"),
-                    _ => format!("{words} {}", plain(value)),
+                    ("from" | "to", _) => format!("{text} {name} {value}"),
+                    _ => format!("{text} {}", plain(value)),
                 })
             }
         }
@@ -162,22 +163,24 @@ impl Request {
         if let Some(code) = body.number("code") {
             return format!("error {code}");
         }
-        let words = match body.payload() {
+        let text = match body.payload() {
             None | Some(("txn", _)) => "ok".into(),
             Some(("offset", offset)) => format!("offset {offset}"),
-            Some(("offsets", offsets)) => keyed(Some(offsets), accused, &|at| format!("at {at}")),
+            Some(("offsets", offsets)) => {
+                format_dict(Some(offsets), accused, &|at| format!("at {at}"))
+            }
             Some(("msgs", _)) if !accused.is_empty() => match self.polled(accused) {
                 [] => "nothing".into(),
                 pairs => accused.pairs(pairs, 2),
             },
-            Some(("msgs", logs)) => keyed(Some(logs), accused, &|pairs| {
+            Some(("msgs", logs)) => format_dict(Some(logs), accused, &|pairs| {
                 let pairs = items(Some(pairs)).iter();
                 let messages = pairs.filter_map(|pair| items(Some(pair)).last().cloned());
                 abridged(&Datum::List(messages.collect()), 4)
             }),
-            Some((_, value)) => value_words(value, 5, settings, accused),
+            Some((_, value)) => format_value(value, 5, settings, accused),
         };
-        cut(&words, 48, accused)
+        shorten_quote(&text, 48, accused)
     }
 
     /// The `[offset, message]` pairs that a poll returned for the accused log.
@@ -190,8 +193,8 @@ impl Request {
 
 /// Shortens a quoted request to `chars` characters. One that is quoted for a finding is abridged
 /// already, so it gets a much higher limit that only a huge value reaches.
-fn cut(words: &str, chars: usize, accused: &Accused) -> String {
-    shortened(words, if accused.is_empty() { chars } else { 400 })
+fn shorten_quote(text: &str, chars: usize, accused: &Accused) -> String {
+    shortened(text, if accused.is_empty() { chars } else { 400 })
 }
 
 /// The requests with their indices.
@@ -204,24 +207,29 @@ pub fn final_reads(history: &History) -> impl Iterator<Item = (usize, &Request)>
     numbered(history).filter(|(_, request)| request.is_final && request.is_ok())
 }
 
-/// A value in a response. Of a long list, only `most` items and the accused ones are kept.
-fn value_words(value: &Datum, most: usize, settings: &Settings, accused: &Accused) -> String {
+/// Formats a value in a response. Of a long list, only `max_items` items and the accused ones are
+/// kept.
+fn format_value(value: &Datum, max_items: usize, settings: &Settings, accused: &Accused) -> String {
     match value {
-        Datum::List(elements) => accused.list(elements, most),
+        Datum::List(elements) => accused.list(elements, max_items),
         _ if settings.is_external => settings.excerpt(value),
         // Quote a string such as "7", so that it is not mistaken for the number.
         _ => displayed(value),
     }
 }
 
-/// A dictionary as "k1 at 2, k2 at 0", or only its accused keys.
-fn keyed(dict: Option<&Datum>, accused: &Accused, words: &dyn Fn(&Datum) -> String) -> String {
+/// Formats a dictionary as "k1 at 2, k2 at 0". If any keys are accused, only those are listed.
+fn format_dict(
+    dict: Option<&Datum>,
+    accused: &Accused,
+    format_entry: &dyn Fn(&Datum) -> String,
+) -> String {
     let entries = entries(dict)
         .iter()
         .map(|(key, value)| (log_words(key), value));
     let quoted: Vec<_> = entries
         .filter(|(key, _)| accused.concerns(key))
-        .map(|(key, value)| format!("{key} {}", words(value)))
+        .map(|(key, value)| format!("{key} {}", format_entry(value)))
         .collect();
     if quoted.is_empty() {
         "nothing".into()
@@ -231,15 +239,15 @@ fn keyed(dict: Option<&Datum>, accused: &Accused, words: &dyn Fn(&Datum) -> Stri
 }
 
 /// A transaction's name in findings.
-pub fn transaction_name(place: usize) -> String {
-    format!("T{}", place + 1)
+pub fn transaction_name(index: usize) -> String {
+    format!("T{}", index + 1)
 }
 
 /// A request and its outcome on one line.
-pub fn describe(history: &History, place: usize, settings: &Settings, accused: &Accused) -> String {
-    let request = &history[place];
+pub fn describe(history: &History, index: usize, settings: &Settings, accused: &Accused) -> String {
+    let request = &history[index];
     let name = if settings.workload.is_transactional() {
-        transaction_name(place) + ", "
+        transaction_name(index) + ", "
     } else {
         String::new()
     };

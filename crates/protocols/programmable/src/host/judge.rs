@@ -1,4 +1,5 @@
-//! Records the history, and finds the mistakes in it. A profile turns those into a verdict.
+//! Records the history of requests, and checks it for mistakes. Each profile (a system built on the
+//! host) turns the mistakes into its own verdict.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ use super::workload::Ledger;
 use super::{Checks, Profile, schema};
 
 /// Up to this many requests, a history that is checked as a whole is checked after each one.
-const CHECKED_EACH_TIME: u64 = 64;
+const CHECK_EVERY_REQUEST_UP_TO: u64 = 64;
 
 #[derive(Clone, Debug)]
 pub struct Judge {
@@ -38,7 +39,8 @@ pub struct Judge {
     pub mistakes: Vec<Rc<Finding>>,
     /// Whether the latest check ran out of budget.
     pub gave_up: bool,
-    /// Kept only if each response is checked as it arrives.
+    /// The state of the incremental checkers. It is updated only if each response is checked as it
+    /// arrives.
     pub ledger: Rc<Ledger>,
     /// When servers crashed, restarted or were paused.
     pub stops: Vec<(Time, NodeId)>,
@@ -109,15 +111,15 @@ impl Judge {
     pub fn recent(&self) -> impl DoubleEndedIterator<Item = (Time, &Request)> {
         self.completed
             .iter()
-            .map(|(end, place)| (*end, &*self.history[*place]))
+            .map(|(end, index)| (*end, &*self.history[*index]))
     }
 
     pub fn observe(&mut self, kernel: &Kernel) {
         let now = kernel.now();
-        for (id, known) in self.settings.servers().zip(&mut self.incarnations) {
+        for (id, last_seen) in self.settings.servers().zip(&mut self.incarnations) {
             let incarnation = kernel.life(id);
             let is_up = kernel.is_up(id);
-            let (previous_incarnation, was_up) = std::mem::replace(known, (incarnation, is_up));
+            let (previous_incarnation, was_up) = std::mem::replace(last_seen, (incarnation, is_up));
             if !is_up || incarnation != previous_incarnation {
                 self.last_fault = now;
                 self.stops.extend(was_up.then_some((now, id)));
@@ -156,12 +158,12 @@ impl Judge {
                 self.invoked += u64::from(!is_final || P::CHECKS != Checks::EachResponse);
             }
             Line::Received(from, body) => {
-                if let Some(request) = self.request(*from, body.number("msg_id")) {
+                if let Some(request) = self.find_request(*from, body.number("msg_id")) {
                     request.received.get_or_insert(now);
                 }
             }
             Line::Sent(to, body) if self.settings.is_client(*to) => {
-                if let Some(request) = self.request(*to, body.number("in_reply_to")) {
+                if let Some(request) = self.find_request(*to, body.number("in_reply_to")) {
                     request.replied.get_or_insert((now, body.clone()));
                 }
             }
@@ -179,13 +181,13 @@ impl Judge {
                 responder,
                 outcome,
             } => {
-                if let Some(place) = self.latest[node.index()] {
-                    let request = self.edit(place);
+                if let Some(index) = self.latest[node.index()] {
+                    let request = self.request_mut(index);
                     request.node = *server;
                     request.responder = *responder;
                     request.end = Some(now);
                     request.outcome = outcome.clone();
-                    self.complete::<P>(kernel, place);
+                    self.complete::<P>(kernel, index);
                 }
             }
             Line::Done if !self.done.contains(&node) => {
@@ -196,9 +198,9 @@ impl Judge {
             }
             Line::Storm(line) => {
                 let name = self.settings.name(node);
-                let most = grouped(self.settings.sent_max.into());
-                let text = format!("{name} exceeded the limit of {most} messages in a second");
-                self.blame(Some(Finding {
+                let limit = grouped(self.settings.sent_max.into());
+                let text = format!("{name} exceeded the limit of {limit} messages in a second");
+                self.record_mistake(Some(Finding {
                     category: Category::Storm,
                     node,
                     at: Some(now),
@@ -211,25 +213,25 @@ impl Judge {
     }
 
     /// A client's request with this `msg_id`. It is nearly always the latest.
-    fn request(&mut self, client: NodeId, id: Option<i64>) -> Option<&mut Request> {
-        let mut place = self.latest[client.index()]?;
+    fn find_request(&mut self, client: NodeId, id: Option<i64>) -> Option<&mut Request> {
+        let mut index = self.latest[client.index()]?;
         let id = Some(id?);
-        while self.history[place].body.number("msg_id") > id {
-            place = self.history[place].previous?;
+        while self.history[index].body.number("msg_id") > id {
+            index = self.history[index].previous?;
         }
-        (self.history[place].body.number("msg_id") == id).then(|| self.edit(place))
+        (self.history[index].body.number("msg_id") == id).then(|| self.request_mut(index))
     }
 
     /// A request, for modification. The history is copy-on-write, so it is copied once after each
     /// checkpoint, and checkpoints become rarer as a run grows.
-    fn edit(&mut self, place: usize) -> &mut Request {
-        Rc::make_mut(&mut Rc::make_mut(&mut self.history)[place])
+    fn request_mut(&mut self, index: usize) -> &mut Request {
+        Rc::make_mut(&mut Rc::make_mut(&mut self.history)[index])
     }
 
-    fn complete<P: Profile>(&mut self, kernel: &Kernel, place: usize) {
+    fn complete<P: Profile>(&mut self, kernel: &Kernel, index: usize) {
         let now = kernel.now();
-        let request = Rc::clone(&self.history[place]);
-        self.completed.record(now, place);
+        let request = Rc::clone(&self.history[index]);
+        self.completed.record(now, index);
         let is_counted = !request.is_final || P::CHECKS != Checks::EachResponse;
         if is_counted && request.is_ok() {
             self.succeeded += 1;
@@ -237,7 +239,7 @@ impl Judge {
         } else if is_counted {
             self.failed += 1;
         }
-        self.blame(schema::invalid(&self.history, place, &self.settings));
+        self.record_mistake(schema::invalid(&self.history, index, &self.settings));
         let count = self.succeeded + self.failed;
         match P::CHECKS {
             Checks::EachResponse => {
@@ -245,14 +247,14 @@ impl Judge {
                 if request.is_rejected() {
                     ledger.withdraw(&request.body, now);
                 }
-                let found = ledger.check(&self.history, place, &self.settings);
-                self.blame(found);
+                let found = ledger.check(&self.history, index, &self.settings);
+                self.record_mistake(found);
                 if request.is_ok() && self.is_over() {
                     self.check::<P>(kernel);
                 }
             }
-            Checks::Doubling(most) if (self.next_check..=most).contains(&count) => {
-                self.next_check = if count < CHECKED_EACH_TIME {
+            Checks::Doubling(limit) if (self.next_check..=limit).contains(&count) => {
+                self.next_check = if count < CHECK_EVERY_REQUEST_UP_TO {
                     0
                 } else {
                     2 * count
@@ -263,7 +265,7 @@ impl Judge {
         }
     }
 
-    fn blame(&mut self, finding: Option<Finding>) {
+    fn record_mistake(&mut self, finding: Option<Finding>) {
         if let Some(finding) = finding.filter(|finding| self.mistake(finding.category).is_none()) {
             self.mistakes.push(Rc::new(finding));
         }
@@ -275,7 +277,7 @@ impl Judge {
             let safety = P::safety(self, kernel);
             self.gave_up = matches!(safety, Safety::Undecided);
             if let Safety::Violated(finding) = safety {
-                self.blame(Some(finding));
+                self.record_mistake(Some(finding));
             }
         }
     }

@@ -1,5 +1,5 @@
-//! Messages as Maelstrom's protocol has them: a dictionary with a `type`, which travels as JSON
-//! where nodes are real processes.
+//! A message in Maelstrom's protocol is a dictionary with a `type`. It travels as JSON when nodes
+//! are real processes. This module also formats the values in messages.
 
 use std::borrow::Cow;
 use std::fmt::Display;
@@ -33,8 +33,8 @@ impl Body {
     #[must_use]
     pub fn with(mut self, name: &str, value: Datum) -> Self {
         let entries = Rc::make_mut(&mut self.0);
-        match entries.iter_mut().find(|(key, _)| is(key, name)) {
-            Some((_, held)) => *held = value,
+        match entries.iter_mut().find(|(key, _)| is_named_key(key, name)) {
+            Some((_, existing)) => *existing = value,
             None => entries.push((Datum::Text(name.into()), value)),
         }
         self
@@ -42,7 +42,7 @@ impl Body {
 
     /// A field.
     pub fn get(&self, name: &str) -> Option<&Datum> {
-        let found = self.0.iter().find(|(key, _)| is(key, name));
+        let found = self.0.iter().find(|(key, _)| is_named_key(key, name));
         found.map(|(_, value)| value)
     }
 
@@ -93,7 +93,7 @@ fn is_envelope(field: &str) -> bool {
     matches!(field, "msg_id" | "in_reply_to")
 }
 
-fn is(key: &Datum, name: &str) -> bool {
+fn is_named_key(key: &Datum, name: &str) -> bool {
     matches!(key, Datum::Text(key) if key == name)
 }
 
@@ -155,9 +155,9 @@ pub(crate) fn unambiguous(value: &Datum) -> String {
     match value {
         Datum::Text(text) if !reads_as_value(text) && !text.contains([',', ':']) => text.clone(),
         Datum::List(parts) => {
-            let written: Vec<_> = parts.iter().map(unambiguous).collect();
+            let formatted: Vec<_> = parts.iter().map(unambiguous).collect();
             let end = if parts.len() == 1 { ",)" } else { ")" };
-            format!("({}{end}", written.join(", "))
+            format!("({}{end}", formatted.join(", "))
         }
         other => other.to_string(),
     }
@@ -197,20 +197,24 @@ fn is_number(text: &str) -> bool {
 }
 
 /// A value with only the last items of a long list.
-pub(crate) fn abridged(value: &Datum, most: usize) -> String {
+pub(crate) fn abridged(value: &Datum, max_items: usize) -> String {
     match value {
-        Datum::List(all) => format!("[{}]", selection(all, most, &|_| false)),
+        Datum::List(all) => format!("[{}]", selection(all, max_items, &|_| false)),
         other => plain(other),
     }
 }
 
-/// The items that must be kept, and the last of the others up to `most` in all, with an ellipsis
+/// The items that must be kept, and the last of the others up to `max_items` in all, with an ellipsis
 /// for each gap.
-pub(crate) fn selection(all: &[Datum], most: usize, must_keep: &dyn Fn(usize) -> bool) -> String {
+pub(crate) fn selection(
+    all: &[Datum],
+    max_items: usize,
+    must_keep: &dyn Fn(usize) -> bool,
+) -> String {
     let mut is_kept: Vec<bool> = (0..all.len()).map(must_keep).collect();
-    let room = most.saturating_sub(is_kept.iter().filter(|is_kept| **is_kept).count());
+    let spare_slots = max_items.saturating_sub(is_kept.iter().filter(|is_kept| **is_kept).count());
     let others = is_kept.iter_mut().rev().filter(|is_kept| !**is_kept);
-    others.take(room).for_each(|is_kept| *is_kept = true);
+    others.take(spare_slots).for_each(|is_kept| *is_kept = true);
     let mut parts = Vec::new();
     for (index, item) in all.iter().enumerate() {
         if is_kept[index] {
@@ -248,13 +252,13 @@ pub(crate) fn entries(value: Option<&Datum>) -> &[(Datum, Datum)] {
 /// About how many bytes a dictionary takes.
 pub(crate) fn size_of_entries(entries: &Entries) -> usize {
     fn size(value: &Datum) -> usize {
-        let held = match value {
+        let heap_bytes = match value {
             Datum::List(items) => items.iter().map(size).sum(),
             Datum::Dict(entries) => size_of_entries(entries),
             Datum::Text(text) => text.len(),
             _ => 0,
         };
-        size_of::<Datum>() + held
+        size_of::<Datum>() + heap_bytes
     }
     entries
         .iter()

@@ -17,12 +17,12 @@ use crate::sentences::{logged, quoted};
 pub fn latest<P: Profile>(run: &Scene<P>, count: usize) -> Vec<(Time, String)> {
     let judge = run.system.judge();
     let mut events = logged(run, &judge.lines, count);
-    for (end, place) in judge.completed.iter().rev().take(count) {
-        let request = &judge.history[*place];
+    for (end, index) in judge.completed.iter().rev().take(count) {
+        let request = &judge.history[*index];
         let client = run.title(request.client);
         let node = run.mention(request.node);
-        let what = outcome(request, *place, run.config());
-        events.push((*end, format!("{client} {what} {node}.")));
+        let verb_phrase = outcome(request, *index, run.config());
+        events.push((*end, format!("{client} {verb_phrase} {node}.")));
     }
     for change in run.config().rate_changes.iter().rev().take(count) {
         let requests = pluralise(change.to as usize, "request");
@@ -47,16 +47,16 @@ pub fn log(judge: &Judge) -> String {
 
 /// The log, and the verdict with the requests behind it.
 pub fn text(judge: &Judge, verdict: &Verdict, now: Time) -> String {
-    let word = match verdict {
+    let status = match verdict {
         Verdict::Passed(_) => "passed",
         Verdict::Undecided(_) => "undecided",
         _ => "not passed",
     };
     let reason = verdict.reason(&judge.settings, now);
-    let mut text = format!("{}\n{word}: {reason}\n", log(judge));
+    let mut text = format!("{}\n{status}: {reason}\n", log(judge));
     if let Some(finding) = verdict.finding() {
-        for place in &finding.requests {
-            let line = describe(&judge.history, *place, &judge.settings, &finding.accused);
+        for index in &finding.requests {
+            let line = describe(&judge.history, *index, &judge.settings, &finding.accused);
             text += &format!("  {line}\n");
         }
     }
@@ -64,7 +64,7 @@ pub fn text(judge: &Judge, verdict: &Verdict, now: Time) -> String {
 }
 
 /// The verb phrase between the client's name and the node's, such as "gets an error from".
-fn outcome(request: &Request, place: usize, settings: &Settings) -> String {
+fn outcome(request: &Request, index: usize, settings: &Settings) -> String {
     let key = request.body.number("key").map(|key| settings.key_name(key));
     let field = |name| {
         let value = request.body.get(name).or(request.result(name));
@@ -109,7 +109,7 @@ fn outcome(request: &Request, place: usize, settings: &Settings) -> String {
         }
         ("commit_offsets", ..) => "commits its offsets at".into(),
         ("list_committed_offsets", ..) => "reads the committed offsets at".into(),
-        ("txn", ..) => format!("commits transaction {} at", transaction_name(place)),
+        ("txn", ..) => format!("commits transaction {} at", transaction_name(index)),
         _ => "gets a response from".into(),
     }
 }

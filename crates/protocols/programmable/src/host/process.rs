@@ -62,7 +62,7 @@ impl Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Text(text) => f.write_str(text),
-            Self::Invalid(why) => write!(f, "not understood: {why}"),
+            Self::Invalid(reason) => write!(f, "not understood: {reason}"),
             // The other kinds of line never appear in the trace.
             _ => Ok(()),
         }

@@ -85,15 +85,15 @@ pub const BUILTINS: &[Builtin] = &[
                 Datum::Float(ms) => ms,
                 _ => f64::NAN,
             };
-            let most = TIMER_MAX.as_millis_f64();
+            let max_ms = TIMER_MAX.as_millis_f64();
             match &arguments[0] {
-                Datum::Text(_) if (0.0..=most).contains(&after) => emit(
+                Datum::Text(_) if (0.0..=max_ms).contains(&after) => emit(
                     program,
                     "set_timer",
                     [arguments[0].clone(), Datum::Float(after)],
                 ),
                 Datum::Text(_) => Err(format!(
-                    "node.set_timer() takes a time from 0 to {most} ms, not {}",
+                    "node.set_timer() takes a time from 0 to {max_ms} ms, not {}",
                     arguments[1].describe()
                 )
                 .into()),
@@ -123,9 +123,9 @@ pub const BUILTINS: &[Builtin] = &[
     },
 ];
 
-fn emit<const N: usize>(program: &mut dyn Caller, what: &str, with: [Datum; N]) -> Given {
-    let what = [Datum::Text(what.into())];
-    program.tell(Datum::List(what.into_iter().chain(with).collect()));
+fn emit<const N: usize>(program: &mut dyn Caller, action: &str, arguments: [Datum; N]) -> Given {
+    let action = [Datum::Text(action.into())];
+    program.tell(Datum::List(action.into_iter().chain(arguments).collect()));
     Ok(Datum::None)
 }
 
@@ -147,9 +147,9 @@ fn body(message: &Datum, function: &str) -> Given {
         )
         .into());
     };
-    if let Some(why) = unfit(body) {
+    if let Some(reason) = unfit(body) {
         return Err(format!(
-            "{function} takes a message that can be sent as JSON, so it cannot contain {why}"
+            "{function} takes a message that can be sent as JSON, so it cannot contain {reason}"
         )
         .into());
     }
@@ -197,9 +197,9 @@ pub(crate) fn reply(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         Datum::None => Entries::new(),
         Datum::Dict(entries) => entries.clone(),
         other => {
-            let what = other.describe();
+            let actual = other.describe();
             return Err(format!(
-                "node.reply() takes a response such as {{\"value\": 3}}, not {what}"
+                "node.reply() takes a response such as {{\"value\": 3}}, not {actual}"
             )
             .into());
         }
@@ -245,7 +245,7 @@ pub(crate) fn effect(emitted: &Datum) -> Option<Effect> {
     let Datum::List(parts) = emitted else {
         return None;
     };
-    let (Datum::Text(what), rest) = parts.split_first()? else {
+    let (Datum::Text(action), rest) = parts.split_first()? else {
         return None;
     };
     let message = |entries: &Entries, rest: &[Datum]| {
@@ -255,7 +255,7 @@ pub(crate) fn effect(emitted: &Datum) -> Option<Effect> {
         };
         Body(Rc::new(entries.clone()), line)
     };
-    Some(match (&**what, rest) {
+    Some(match (&**action, rest) {
         ("send", [Datum::Text(to), Datum::Dict(body), rest @ ..]) => {
             Effect::Send(to.as_str().into(), message(body, rest))
         }
@@ -307,20 +307,26 @@ impl Handlers {
         }
     }
 
-    /// Calls a handler, which may modify the disk, and returns its effects. `about` supplies the
-    /// handler's second argument.
+    /// Calls a handler, which may modify the disk, and returns its effects. `second_argument`
+    /// builds the message or the timer's name that the handler is given.
     pub fn call(
         &mut self,
         program: &dyn Program,
         function: &'static str,
-        around: &Surroundings,
-        about: Option<&dyn Fn() -> Datum>,
+        surroundings: &Surroundings,
+        second_argument: Option<&dyn Fn() -> Datum>,
         disk: &mut Rc<Entries>,
     ) -> Vec<Effect> {
         if !program.defines(function) {
             return Vec::new();
         }
-        let answer = self.ask(program, (function, BUILTINS), around, about, disk);
+        let answer = self.ask(
+            program,
+            (function, BUILTINS),
+            surroundings,
+            second_argument,
+            disk,
+        );
         let emitted = answer.map(|(_, emitted)| emitted).unwrap_or_default();
         emitted.iter().filter_map(effect).collect()
     }
@@ -331,19 +337,19 @@ impl Handlers {
         &mut self,
         program: &dyn Program,
         (function, methods): (&'static str, &'static [Builtin]),
-        around: &Surroundings,
-        about: Option<&dyn Fn() -> Datum>,
+        surroundings: &Surroundings,
+        second_argument: Option<&dyn Fn() -> Datum>,
         disk: &mut Rc<Entries>,
     ) -> Option<(Datum, Vec<Datum>)> {
         let offset = self.clock_offset;
         let arguments = || {
-            let node = node(around, offset, Rc::clone(disk), methods);
+            let node = node(surroundings, offset, Rc::clone(disk), methods);
             [node]
                 .into_iter()
-                .chain(about.map(|about| about()))
+                .chain(second_argument.map(|build| build()))
                 .collect()
         };
-        program.set_clock(around.clock);
+        program.set_clock(surroundings.clock);
         program.set_clock_offset(offset);
         let answer = program.ask(function, self.turn, &arguments);
         self.turn.number += 1;
@@ -354,7 +360,7 @@ impl Handlers {
         else {
             return None;
         };
-        if let Some(change) = unfit_for_disk(&on_disk) {
+        if let Some(change) = first_unstorable(&on_disk) {
             program.refuse(
                 function,
                 &format!("node.disk can hold strings, numbers, lists and dicts, but not {change}"),
@@ -378,23 +384,25 @@ impl Handlers {
 }
 
 /// Describes the first value among the changes that cannot be written to a disk, if any.
-fn unfit_for_disk(changes: &Datum) -> Option<String> {
+fn first_unstorable(changes: &Datum) -> Option<String> {
     match changes {
-        Datum::List(items) => items.iter().find_map(unfit_for_disk),
-        Datum::Dict(entries) => entries.iter().find_map(|(_, value)| unfit_for_disk(value)),
-        Datum::Other(what) => Some(what.clone()),
+        Datum::List(items) => items.iter().find_map(first_unstorable),
+        Datum::Dict(entries) => entries
+            .iter()
+            .find_map(|(_, value)| first_unstorable(value)),
+        Datum::Other(description) => Some(description.clone()),
         _ => None,
     }
 }
 
 /// The `node` that handlers are given.
 fn node(
-    around: &Surroundings,
+    surroundings: &Surroundings,
     clock_offset: i64,
     disk: Rc<Entries>,
     methods: &'static [Builtin],
 ) -> Datum {
-    let now_ms = around.clock.as_secs_f64() * 1_000.0 + clock_offset as f64 / 1e6;
+    let now_ms = surroundings.clock.as_secs_f64() * 1_000.0 + clock_offset as f64 / 1e6;
     let names = |names: &[Label]| {
         names
             .iter()
@@ -402,9 +410,9 @@ fn node(
             .collect()
     };
     let fields = [
-        ("id", Datum::Text(around.name.to_string())),
-        ("ids", Datum::List(names(around.all))),
-        ("neighbours", Datum::List(names(around.neighbours))),
+        ("id", Datum::Text(surroundings.name.to_string())),
+        ("ids", Datum::List(names(surroundings.all))),
+        ("neighbours", Datum::List(names(surroundings.neighbours))),
         ("now_ms", Datum::Float(now_ms)),
         ("state", Datum::Shown("node.state")),
         ("disk", Datum::Kept("node.disk", disk)),
@@ -423,18 +431,18 @@ fn node(
 
 /// A message as handlers are given it: `message.src`, `message.body`, and the body's fields.
 pub fn message(from: &str, to: &str, body: &Body) -> Datum {
-    let around = [
+    let envelope = [
         ("src", Datum::Text(from.into())),
         ("dest", Datum::Text(to.into())),
         ("body", Datum::Dict(Entries::clone(&body.0))),
     ];
-    let own = body.0.iter().filter_map(|(key, value)| match key {
-        Datum::Text(name) if !around.iter().any(|(known, _)| known == name) => {
+    let fields = body.0.iter().filter_map(|(key, value)| match key {
+        Datum::Text(name) if !envelope.iter().any(|(reserved, _)| reserved == name) => {
             Some((name.clone(), value.clone()))
         }
         _ => None,
     });
-    let own: Vec<_> = own.collect();
-    let around = around.map(|(name, value)| (name.to_owned(), value));
-    Datum::Record(own.into_iter().chain(around).collect())
+    let fields: Vec<_> = fields.collect();
+    let envelope = envelope.map(|(name, value)| (name.to_owned(), value));
+    Datum::Record(fields.into_iter().chain(envelope).collect())
 }

@@ -28,8 +28,8 @@ pub fn read<P: Profile<Order = Body>>(
     Ok(OwnCommand::new(text, move |run: &mut Scene<P>| {
         let now = run.now();
         if !run.config().has_requests_after(now) {
-            let why = "no client has any more requests to send; set the parameter rate instead";
-            return Err(CommandError(why.into()));
+            let reason = "no client has any more requests to send; set the parameter rate instead";
+            return Err(CommandError(reason.into()));
         }
         Rc::make_mut(run.reconfigure(live::RATE_MARK)).change_rate(now, rate);
         let settings = Rc::clone(run.config());

@@ -1,4 +1,5 @@
-//! The results: the verdict, and either the requests behind it or the latency of all.
+//! The results view: the verdict, with either a table of the requests that show a violation, or a
+//! chart of the latency of all requests.
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::{grouped, shortened};
@@ -17,7 +18,7 @@ use super::workload::Workload;
 use crate::latency_chart::{Window, latency_chart};
 
 /// How many requests are listed at most.
-const ROWS: usize = 6;
+const ROWS_MAX: usize = 6;
 
 /// The verdict beside a profile's own mechanism and chart.
 pub fn view<P: Profile>(
@@ -39,8 +40,8 @@ pub fn view<P: Profile>(
 
 fn headline<P: Profile>(run: &Scene<P>, verdict: &Verdict) -> Block {
     let judge = run.system.judge();
-    let all = grouped(judge.succeeded + judge.failed);
-    let block = figure(format!("{} of {all}", grouped(judge.succeeded))).and("requests answered");
+    let total = grouped(judge.succeeded + judge.failed);
+    let block = figure(format!("{} of {total}", grouped(judge.succeeded))).and("requests answered");
     let (prefix, tone) = match verdict {
         Verdict::Running => return block,
         Verdict::Passed(Some(_)) => ("", Tone::Ink),
@@ -66,7 +67,7 @@ fn requests(judge: &Judge, verdict: &Verdict) -> Option<Block> {
         )),
         // For transactions, the values read matter more than latency, until some fail.
         _ if settings.workload.is_transactional() && count > 0 && judge.failed == 0 => {
-            let latest: Vec<usize> = (count.saturating_sub(ROWS)..count).collect();
+            let latest: Vec<usize> = (count.saturating_sub(ROWS_MAX)..count).collect();
             Some(table(
                 judge,
                 "Latest transactions",
@@ -97,7 +98,7 @@ pub fn latencies<P: Profile>(run: &Scene<P>) -> Chart {
 }
 
 /// A chart, with a caption that gives the average number of messages per request.
-fn with_cost(shown: Chart, judge: &Judge) -> Block {
+fn with_cost(latencies: Chart, judge: &Judge) -> Block {
     let purpose = match judge.settings.workload {
         Workload::Echo => "echo a text",
         Workload::UniqueIds => "generate an ID",
@@ -121,7 +122,7 @@ fn with_cost(shown: Chart, judge: &Judge) -> Block {
         .quiet();
     let has_cost = judge.settings.nodes > 1 && judge.succeeded + judge.failed > 0;
     column(
-        [chart(shown)]
+        [chart(latencies)]
             .into_iter()
             .chain(has_cost.then_some(cost.optional())),
     )
@@ -129,15 +130,15 @@ fn with_cost(shown: Chart, judge: &Judge) -> Block {
 }
 
 /// A table of as many of the last of these requests as fit.
-fn table(judge: &Judge, heading: &str, places: &[usize], accused: &Accused) -> Block {
-    let variants = [ROWS, 4, 3, 2, 1].into_iter().flat_map(|rows| {
-        let shown = &places[places.len().saturating_sub(rows)..];
+fn table(judge: &Judge, heading: &str, indices: &[usize], accused: &Accused) -> Block {
+    let variants = [ROWS_MAX, 4, 3, 2, 1].into_iter().flat_map(|rows| {
+        let visible = &indices[indices.len().saturating_sub(rows)..];
         // The smallest tables must also fit where two operations are too wide.
         let per_line = if rows > 3 { 2 } else { 1 };
         let rows = grid(
-            shown
+            visible
                 .iter()
-                .map(|place| request_row(judge, *place, per_line, accused)),
+                .map(|index| request_row(judge, *index, per_line, accused)),
         )
         .gap(0.5);
         [
@@ -148,20 +149,20 @@ fn table(judge: &Judge, heading: &str, places: &[usize], accused: &Accused) -> B
     either(variants)
 }
 
-fn request_row(judge: &Judge, place: usize, per_line: usize, accused: &Accused) -> [Block; 4] {
-    let request = &judge.history[place];
+fn request_row(judge: &Judge, index: usize, per_line: usize, accused: &Accused) -> [Block; 4] {
+    let request = &judge.history[index];
     let is_txn = request.body.kind() == "txn";
     let name = if is_txn {
-        transaction_name(place)
+        transaction_name(index)
     } else {
         judge.settings.name(request.client).to_string()
     };
     let node = judge.settings.name(request.node);
     let arrow = if is_txn { "" } else { "→\u{a0}" };
-    let words = request
+    let description = request
         .outcome_words(&judge.settings, accused)
         .replace("error ", "error\u{a0}");
-    let outcome = text(format!("{arrow}{words}"));
+    let outcome = text(format!("{arrow}{description}"));
     [
         text(name).strong(),
         text(node.clone()).round().outlined(Tone::Ink).node(node),

@@ -13,7 +13,7 @@ use super::workload::{Workload, transactions};
 pub const NO_SUCH_KEY: i64 = 20;
 pub const PRECONDITION_FAILED: i64 = 22;
 /// The error codes that promise that a request had no effect. After any other, it may have.
-const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
+const DEFINITE_ERROR_CODES: [i64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 
 /// A successful response's only field.
 #[derive(Clone, Copy)]
@@ -61,7 +61,7 @@ pub fn read<P: Profile>(settings: &Settings, request: &Body, response: Body) -> 
     if response.kind() != "error" {
         return match validate::<P>(settings, request, &response) {
             Ok(()) => Outcome::Ok(response),
-            Err(why) => Outcome::Invalid(response, why.into()),
+            Err(reason) => Outcome::Invalid(response, reason.into()),
         };
     }
     match (response.number("code"), request.kind()) {
@@ -74,7 +74,7 @@ pub fn read<P: Profile>(settings: &Settings, request: &Body, response: Body) -> 
         {
             Outcome::Ok(response)
         }
-        (Some(code), _) if DEFINITE.contains(&code) => Outcome::Rejected(response),
+        (Some(code), _) if DEFINITE_ERROR_CODES.contains(&code) => Outcome::Rejected(response),
         _ => Outcome::Indefinite(response),
     }
 }
@@ -86,18 +86,18 @@ fn validate<P: Profile>(
     request: &Body,
     response: &Body,
 ) -> Result<(), String> {
-    let asked = request.kind();
+    let request_type = request.kind();
     let kind = response.kind();
-    if kind.strip_suffix("_ok") != Some(asked) {
+    if kind.strip_suffix("_ok") != Some(request_type) {
         return Err(if kind.is_empty() {
-            format!("it needs the field type, set to {asked}_ok")
+            format!("it needs the field type, set to {request_type}_ok")
         } else if P::IS_STRICT {
-            format!("its type must be {asked}_ok, not {kind}")
+            format!("its type must be {request_type}_ok, not {kind}")
         } else {
-            format!("{asked} is answered by {asked}_ok, not by {kind}")
+            format!("{request_type} is answered by {request_type}_ok, not by {kind}")
         });
     }
-    let field = settings.workload.field(asked);
+    let field = settings.workload.field(request_type);
     if let Some(Field {
         name,
         expected,
@@ -143,11 +143,11 @@ fn validate<P: Profile>(
 /// The smallest part of an invalid dictionary to quote: its first invalid entry, with that entry's
 /// list cut down to the offending item.
 fn offender(value: &Datum, is_valid: &dyn Fn(&Datum) -> bool) -> Option<Datum> {
-    let parts = entries(Some(value)).iter().flat_map(|(key, held)| {
-        let alone = items(Some(held))
+    let parts = entries(Some(value)).iter().flat_map(|(key, entry)| {
+        let single_items = items(Some(entry))
             .iter()
             .map(|item| Datum::List(vec![item.clone()]));
-        let parts = alone.chain([held.clone()]);
+        let parts = single_items.chain([entry.clone()]);
         parts.map(|part| Datum::Dict(vec![(key.clone(), part)]))
     });
     let is_dict_expected = is_valid(&Datum::Dict(Vec::new()));
@@ -182,14 +182,14 @@ fn missing<P: Profile>(name: &str, response: &Body) -> String {
 }
 
 /// A finding for a request whose response was malformed.
-pub fn invalid(history: &History, place: usize, settings: &Settings) -> Option<Finding> {
-    let Outcome::Invalid(_, why) = &history[place].outcome else {
+pub fn invalid(history: &History, index: usize, settings: &Settings) -> Option<Finding> {
+    let Outcome::Invalid(_, reason) = &history[index].outcome else {
         return None;
     };
-    let node = settings.name(history[place].node);
+    let node = settings.name(history[index].node);
     let name = format!("Invalid response from {node}");
     Some(Finding {
         category: Category::Invalid,
-        ..Finding::new(&name, why.to_string(), history, &[place])
+        ..Finding::new(&name, reason.to_string(), history, &[index])
     })
 }

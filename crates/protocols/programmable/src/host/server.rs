@@ -47,14 +47,14 @@ impl Server {
     }
 
     pub fn on_timer<P: Profile>(&mut self, name: &str, out: &mut Out<P>) {
-        self.forget(name);
+        self.remove_timer(name);
         self.call(ON_TIMER, Some(&|| Datum::Text(name.into())), out);
     }
 
     fn call<P: Profile>(
         &mut self,
         function: &'static str,
-        about: Option<&dyn Fn() -> Datum>,
+        second_argument: Option<&dyn Fn() -> Datum>,
         out: &mut Out<P>,
     ) {
         let settings = Rc::clone(out.config());
@@ -66,7 +66,7 @@ impl Server {
             .neighbours(me)
             .map(|id| settings.name(id))
             .collect();
-        let around = Surroundings {
+        let surroundings = Surroundings {
             name: settings.name(me),
             all: settings.server_names(),
             neighbours: &neighbours,
@@ -74,7 +74,13 @@ impl Server {
         };
         let mut entries = Rc::clone(&out.disk().entries);
         self.handlers.clock_offset = out.clock_offset();
-        let effects = (self.handlers).call(&**program, function, &around, about, &mut entries);
+        let effects = (self.handlers).call(
+            &**program,
+            function,
+            &surroundings,
+            second_argument,
+            &mut entries,
+        );
         if !Rc::ptr_eq(&entries, &out.disk().entries) {
             out.write_disk(|disk| disk.entries = entries);
         }
@@ -90,19 +96,21 @@ impl Server {
                     }
                 }
                 Effect::SetTimer(name, after) => {
-                    self.forget(&name).map(|id| out.cancel_timer(id));
+                    self.remove_timer(&name).map(|id| out.cancel_timer(id));
                     let id = out.set_timer(Timer::Own { name: name.clone() }, after);
                     self.timers.push((name, id));
                 }
-                Effect::CancelTimer(name) => _ = self.forget(&name).map(|id| out.cancel_timer(id)),
+                Effect::CancelTimer(name) => {
+                    _ = self.remove_timer(&name).map(|id| out.cancel_timer(id))
+                }
                 Effect::Log(text) => out.log(Line::Text(text)),
             }
         }
     }
 
-    fn forget(&mut self, timer: &str) -> Option<TimerId> {
-        let place = self.timers.iter().position(|(name, _)| **name == *timer)?;
-        Some(self.timers.swap_remove(place).1)
+    fn remove_timer(&mut self, timer: &str) -> Option<TimerId> {
+        let index = self.timers.iter().position(|(name, _)| **name == *timer)?;
+        Some(self.timers.swap_remove(index).1)
     }
 
     /// Sends a message, subject to the limit per second. A server that has exceeded the limit sends
@@ -110,8 +118,8 @@ impl Server {
     /// ever.
     pub fn send<P: Profile>(&mut self, to: NodeId, body: Body, out: &mut Out<P>) {
         let second = out.now().as_nanos() / 1_000_000_000;
-        let most = out.config().sent_max;
-        if self.sent > most {
+        let limit = out.config().sent_max;
+        if self.sent > limit {
             return;
         }
         if self.second != second {
@@ -119,7 +127,7 @@ impl Server {
             self.sent = 0;
         }
         self.sent += 1;
-        if self.sent > most {
+        if self.sent > limit {
             out.report(Line::Storm(body.1))
         } else {
             send(to, body, out)
@@ -129,14 +137,16 @@ impl Server {
 
 /// Fails a program that sends to a name that nobody has.
 fn refuse_receiver(program: &dyn Program, function: &'static str, name: &str, settings: &Settings) {
-    let error = |known: String| format!("{function} sends to {name:?}, but the nodes are {known}");
+    let error = |valid_names: String| {
+        format!("{function} sends to {name:?}, but the nodes are {valid_names}")
+    };
     if settings.has_services() {
         let nodes = settings.server_names().join(", ");
-        let known = format!("{nodes} and the services are {}", SERVICES.join(", "));
-        program.refuse(function, &error(known));
+        let valid_names = format!("{nodes} and the services are {}", SERVICES.join(", "));
+        program.refuse(function, &error(valid_names));
     } else if SERVICES.contains(&name) {
-        let known = format!("n1 to n{}; {NEEDS_SERVICES}", settings.nodes);
-        program.refuse_without("services", function, &error(known));
+        let valid_names = format!("n1 to n{}; {NEEDS_SERVICES}", settings.nodes);
+        program.refuse_without("services", function, &error(valid_names));
     } else {
         program.refuse(function, &error(format!("n1 to n{}", settings.nodes)));
     }

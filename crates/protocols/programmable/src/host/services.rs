@@ -72,7 +72,7 @@ struct Replica {
     /// Each key as Python prints it, with its recent versions, the latest last.
     table: Rc<Vec<(String, Vec<Version>)>>,
     /// For each key's hash, its index in the table.
-    places: Rc<Index>,
+    key_index: Rc<Index>,
     clock: u64,
 }
 
@@ -83,7 +83,7 @@ pub struct Store {
     /// For each node, the latest state that `seq-kv` has shown it.
     seen: Vec<u64>,
     /// For each replica of `lww-kv`, the keys that it has handled since it last passed them on.
-    unshared: [Vec<String>; 2],
+    unreplicated: [Vec<String>; 2],
 }
 
 fn error(code: i64, text: String) -> Body {
@@ -100,7 +100,7 @@ impl Store {
         request: &Body,
         random: &mut Stream,
     ) -> Body {
-        let needs: &[&str] = match (service, request.kind()) {
+        let required_fields: &[&str] = match (service, request.kind()) {
             (Service::LinTso, "ts") => {
                 let ts = Datum::Int(self.replicas[0].clock as i64);
                 self.replicas[0].clock += 1;
@@ -116,7 +116,10 @@ impl Store {
                 return error(NOT_SUPPORTED, format!("use read, write or cas, not {kind}"));
             }
         };
-        if let Some(field) = needs.iter().find(|name| request.get(name).is_none()) {
+        if let Some(field) = required_fields
+            .iter()
+            .find(|name| request.get(name).is_none())
+        {
             let kind = request.kind();
             return error(MALFORMED, format!("{kind} needs the field {field}"));
         }
@@ -143,9 +146,9 @@ impl Store {
         let seen = &mut self.seen[from.index()];
         let oldest = replica.clock.saturating_sub(STALENESS_MAX).max(*seen);
         *seen = random.range(oldest, replica.clock);
-        let held = replica.value(&key, *seen);
-        let (response, written) = outcome(request, held, true);
-        if written.is_none_or(|new| held.is_some_and(|held| same(held, new))) {
+        let current = replica.value(&key, *seen);
+        let (response, written) = outcome(request, current, true);
+        if written.is_none_or(|new| current.is_some_and(|current| json_eq(current, new))) {
             return response;
         }
         let response = replica.execute(key, request, true, 1);
@@ -159,22 +162,22 @@ impl Store {
         let source = random.index(2);
         let target = random.index(2);
         if source != target {
-            let unshared = std::mem::take(&mut self.unshared[source]);
+            let unreplicated = std::mem::take(&mut self.unreplicated[source]);
             let source = self.replicas[source].clone();
             let target = &mut self.replicas[target];
             target.clock = target.clock.max(source.clock);
-            for key in unshared {
+            for key in unreplicated {
                 let stamp = |replica: &Replica| replica.versions(&key).last().map(|last| last.0);
                 if stamp(&source) > stamp(target) {
                     *target.versions_mut(key) = source.versions(&key).to_vec();
                 }
             }
         }
-        let place = random.index(2);
-        self.unshared[place].push(key.clone());
-        let replica = &mut self.replicas[place];
+        let index = random.index(2);
+        self.unreplicated[index].push(key.clone());
+        let replica = &mut self.replicas[index];
         // One replica's timestamps are even and the other's odd, so there are no ties.
-        let tick = 2 - (replica.clock + place as u64) % 2;
+        let tick = 2 - (replica.clock + index as u64) % 2;
         // Maelstrom's lww-kv ignores create_if_not_exists.
         replica.execute(key, request, false, tick)
     }
@@ -206,18 +209,18 @@ impl Store {
 
 impl Replica {
     fn versions(&self, key: &str) -> &[Version] {
-        let place = self.places.get(&(hash(&key), 0));
-        place.map_or(&[], |(_, place)| &self.table[*place].1)
+        let index = self.key_index.get(&(hash(&key), 0));
+        index.map_or(&[], |(_, index)| &self.table[*index].1)
     }
 
     fn versions_mut(&mut self, key: String) -> &mut Vec<Version> {
         let table = Rc::make_mut(&mut self.table);
-        let places = Rc::make_mut(&mut self.places);
-        let (_, place) = *places.entry((hash(&key), 0)).or_insert((0, table.len()));
-        if place == table.len() {
+        let key_index = Rc::make_mut(&mut self.key_index);
+        let (_, index) = *key_index.entry((hash(&key), 0)).or_insert((0, table.len()));
+        if index == table.len() {
             table.push((key, Vec::new()));
         }
-        &mut table[place].1
+        &mut table[index].1
     }
 
     fn value(&self, key: &str, at: u64) -> Option<&Datum> {
@@ -243,10 +246,10 @@ impl Replica {
     }
 }
 
-/// The response to a request for a key whose value is `held`, and the value to write, if any.
+/// The response to a request for a key whose value is `current`, and the value to write, if any.
 fn outcome<'a>(
     request: &'a Body,
-    held: Option<&Datum>,
+    current: Option<&Datum>,
     may_create: bool,
 ) -> (Body, Option<&'a Datum>) {
     let creates = !matches!(
@@ -254,14 +257,14 @@ fn outcome<'a>(
         None | Some(Datum::None | Datum::Bool(false))
     );
     let expected = request.get("from").unwrap_or(&Datum::None);
-    match (request.kind(), held) {
+    match (request.kind(), current) {
         ("write", _) => (Body::new("write_ok", []), request.get("value")),
-        ("read", Some(held)) => (Body::new("read_ok", [("value", held.clone())]), None),
-        ("cas", Some(held)) if !same(held, expected) => {
-            let text = format!("the value is {held}, not {expected}");
+        ("read", Some(current)) => (Body::new("read_ok", [("value", current.clone())]), None),
+        ("cas", Some(current)) if !json_eq(current, expected) => {
+            let text = format!("the value is {current}, not {expected}");
             (error(PRECONDITION_FAILED, text), None)
         }
-        ("cas", _) if held.is_some() || creates && may_create => {
+        ("cas", _) if current.is_some() || creates && may_create => {
             (Body::new("cas_ok", []), request.get("to"))
         }
         _ => (error(NO_SUCH_KEY, "key does not exist".into()), None),
@@ -269,13 +272,14 @@ fn outcome<'a>(
 }
 
 /// Equality as JSON has it, where the order of an object's keys does not count.
-fn same(left: &Datum, right: &Datum) -> bool {
+fn json_eq(left: &Datum, right: &Datum) -> bool {
     match (left, right) {
         (Datum::List(left), Datum::List(right)) => {
-            left.len() == right.len() && left.iter().zip(right).all(|(a, b)| same(a, b))
+            left.len() == right.len() && left.iter().zip(right).all(|(a, b)| json_eq(a, b))
         }
         (Datum::Dict(left), Datum::Dict(right)) => {
-            let matches = |a: &(Datum, Datum), b: &(Datum, Datum)| a.0 == b.0 && same(&a.1, &b.1);
+            let matches =
+                |a: &(Datum, Datum), b: &(Datum, Datum)| a.0 == b.0 && json_eq(&a.1, &b.1);
             let mut pairs = left.iter().zip(right);
             left.len() == right.len()
                 && pairs.all(|(a, b)| matches(a, b) || right.iter().any(|b| matches(a, b)))

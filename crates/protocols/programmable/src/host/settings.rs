@@ -224,8 +224,8 @@ impl Settings {
     }
 
     pub fn find(&self, name: &str) -> Option<NodeId> {
-        let place = self.names.iter().position(|known| **known == *name)?;
-        Some(NodeId(place as u32))
+        let index = self.names.iter().position(|known| **known == *name)?;
+        Some(NodeId(index as u32))
     }
 
     /// The name of a `lin-kv` key in a sentence.

@@ -56,20 +56,24 @@ pub fn paint(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
     let first = cluster
         .nodes
         .partition_point(|node| node.kind != NodeKind::Client);
-    let mut shown = cluster.clone();
+    let mut topology = cluster.clone();
     let clients = &cluster.nodes[first..];
-    for client in &mut shown.nodes[first..] {
+    for client in &mut topology.nodes[first..] {
         client.label = Label::default();
     }
-    label_once(&mut shown);
-    layout.paint(&shown, pen);
+    label_once(&mut topology);
+    layout.paint(&topology, pen);
     // Either every client has room for its name, or none is named.
     let style = pen.scaled(0.0, Tone::Ink).centered();
     let widest = clients.last().map_or(0.0, |last| style.width(&last.name));
     for (client, spot) in clients.iter().zip(&layout.spots[first..]) {
-        let (wide, high) = spot.half;
-        if high >= style.size * 0.7 && widest <= wide * 1.4 {
-            pen.text(&client.name, spot.center.moved(0.0, -high * 0.2), style);
+        let (half_width, half_height) = spot.half;
+        if half_height >= style.size * 0.7 && widest <= half_width * 1.4 {
+            pen.text(
+                &client.name,
+                spot.center.moved(0.0, -half_height * 0.2),
+                style,
+            );
         }
     }
 }

@@ -116,15 +116,15 @@ impl Ledger {
     pub fn check(
         &mut self,
         history: &History,
-        place: usize,
+        index: usize,
         settings: &Settings,
     ) -> Option<Finding> {
         match settings.workload {
-            Workload::Echo => echo::check(history, place, settings),
-            Workload::UniqueIds => self.ids.check(history, place, settings),
-            _ if history[place].body.kind() != "read" => None,
-            Workload::Broadcast | Workload::GSet => self.values.check(history, place, settings),
-            Workload::GCounter | Workload::PnCounter => self.totals.check(history, place, settings),
+            Workload::Echo => echo::check(history, index, settings),
+            Workload::UniqueIds => self.ids.check(history, index, settings),
+            _ if history[index].body.kind() != "read" => None,
+            Workload::Broadcast | Workload::GSet => self.values.check(history, index, settings),
+            Workload::GCounter | Workload::PnCounter => self.totals.check(history, index, settings),
             _ => None,
         }
     }
@@ -145,7 +145,7 @@ pub fn safety(history: &History, settings: &Settings, kernel: &Kernel) -> Safety
             for request in history.iter().filter(|request| !request.is_rejected()) {
                 ledger.offer(workload, &request.body, request.start);
             }
-            (0..history.len()).find_map(|place| ledger.check(history, place, settings))
+            (0..history.len()).find_map(|index| ledger.check(history, index, settings))
         }
     };
     found.map_or(Safety::Kept, Safety::Violated)
@@ -167,10 +167,10 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
 /// A node whose last attempt at a final read failed.
 pub fn silence(history: &History, settings: &Settings) -> Option<Finding> {
     settings.servers().find_map(|node| {
-        let (place, last) =
+        let (index, last) =
             numbered(history).rfind(|(_, request)| request.is_final && request.node == node)?;
         let text = format!("the final read at {} failed", settings.name(node));
-        (!last.is_ok()).then(|| Finding::new("Unavailable", text, history, &[place]))
+        (!last.is_ok()).then(|| Finding::new("Unavailable", text, history, &[index]))
     })
 }
 
@@ -182,21 +182,21 @@ pub fn never_served(history: &History) -> Option<Finding> {
             served.push(request.body.kind());
         }
     }
-    let (place, request) = numbered(history)
+    let (index, request) = numbered(history)
         .find(|(_, request)| !request.is_optional() && !served.contains(&request.body.kind()))?;
     let text = format!("no {} request succeeded", request.body.kind());
-    Some(Finding::new("Unavailable", text, history, &[place]))
+    Some(Finding::new("Unavailable", text, history, &[index]))
 }
 
 /// The first request that failed.
 pub fn first_failure(history: &History) -> Option<Finding> {
-    let (place, first) =
+    let (index, first) =
         numbered(history).find(|(_, request)| !request.is_ok() && !request.is_optional())?;
     let failed = grouped(history.iter().filter(|request| !request.is_ok()).count() as u64);
     let all = grouped(history.len() as u64);
     let at = seconds(first.start);
     let text = format!("{failed} of {all} requests failed, the first at {at}");
-    Some(Finding::new("Unavailable", text, history, &[place]))
+    Some(Finding::new("Unavailable", text, history, &[index]))
 }
 
 /// The guarantee that a passing run has met, as a sentence.

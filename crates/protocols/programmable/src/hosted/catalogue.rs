@@ -18,8 +18,9 @@ const CHARTS_MAX: usize = 3;
 
 /// Registers a protocol as a system. From now on its name refers to this version.
 pub fn install(protocol: Protocol) -> &'static SystemInfo {
-    let known = protocol::find_exact(&protocol.name, &protocol.source);
-    let system = known.unwrap_or_else(|| Box::leak(Box::new(entry(Box::leak(Box::new(protocol))))));
+    let existing = protocol::find_exact(&protocol.name, &protocol.source);
+    let system =
+        existing.unwrap_or_else(|| Box::leak(Box::new(entry(Box::leak(Box::new(protocol))))));
     protocol::register(system);
     system
 }

@@ -83,11 +83,11 @@ impl Charts {
     pub fn draw(&self, run: &Scene<Hosted>, fields: Fields) -> Chart {
         let now = run.now().as_secs_f64();
         let length = length(fields);
-        let own = self
+        let chart_series = self
             .0
             .iter()
             .filter(|series| series.key[0] == fields.text(1));
-        let mut numbers = own
+        let mut numbers = chart_series
             .flat_map(|series| &series.readings)
             .filter_map(|entry| entry.1.number);
         let mut axis = Axis::new(fields.text(1), fields.text(2));
@@ -99,7 +99,7 @@ impl Charts {
         if !fields.flag(5) {
             chart = run.mark_faults(chart);
         }
-        let mut stack = floor(fields, now);
+        let mut stack = stack_baseline(fields, now);
         let mut readouts = Readouts::default();
         let featured = fields.list(6);
         for (index, part) in fields.list(4).each().enumerate() {
@@ -162,7 +162,7 @@ impl Charts {
 
 /// The baseline for a chart's stacked lines: a point at zero for each time at which they are
 /// summed.
-fn floor(chart: Fields, now: f64) -> Vec<(f64, f64)> {
+fn stack_baseline(chart: Fields, now: f64) -> Vec<(f64, f64)> {
     let has_rates = chart
         .list(4)
         .each()
@@ -226,7 +226,7 @@ impl Series {
                 next => self.readings[next - 1].1.number,
             };
         let growth = |end: f64| {
-            Some(count_before(end)? - count_before(end - 1.0)?).filter(|grown| *grown >= 0.0)
+            Some(count_before(end)? - count_before(end - 1.0)?).filter(|increase| *increase >= 0.0)
         };
         let ends = ((now - length).max(1.0) as u32..=now as u32).map(f64::from);
         ends.map(|end| (end, growth(end).unwrap_or(f64::NAN)))

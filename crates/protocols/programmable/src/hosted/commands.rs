@@ -33,34 +33,35 @@ pub fn usage(protocol: &Protocol, command: &Command) -> String {
 
 pub fn read(setup: &Setup, words: &Words, names: Names) -> ReadCommand<Hosted> {
     let mut commands = setup.protocol.commands.iter();
-    let is_typed = |verb: String| verb.eq_ignore_ascii_case(words.verb());
+    let matches_verb = |verb: String| verb.eq_ignore_ascii_case(words.verb());
     commands.find_map(|command| {
-        if is_typed(command.verb()) {
+        if matches_verb(command.verb()) {
             return Some(call(setup, command, words, names));
         }
         let param = live::param(setup.protocol, command)?;
-        is_typed(live::verb(param)).then(|| live::read(setup, command, param, words))
+        matches_verb(live::verb(param)).then(|| live::read(setup, command, param, words))
     })
 }
 
-/// `crash Lock.holder` strikes the node that Lock's attribute or disk entry `holder` names.
+/// Parses a fault whose target is named indirectly: `crash Lock.holder` crashes the node whose name
+/// is in the attribute or disk entry `holder` of the node Lock.
 pub fn role_fault(words: &Words, names: Names) -> ReadCommand<Hosted> {
-    let (keeper, entry) = role_faults::role(words).split_once('.')?;
+    let (owner, entry) = role_faults::role(words).split_once('.')?;
     // The entry must begin with a letter, because a name such as `A.2` refers to a message.
     let entry = entry
         .starts_with(char::is_alphabetic)
         .then(|| text(entry))?;
-    let keeper = names.node(keeper).ok()?;
+    let owner = names.node(owner).ok()?;
     role_faults::read(words, names, move |run: &Scene<Hosted>| {
-        let entries = run.node(keeper).handlers.state.iter();
+        let entries = run.node(owner).handlers.state.iter();
         let found = entries
-            .chain(run.disk(keeper).iter())
+            .chain(run.disk(owner).iter())
             .find(|(key, _)| *key == entry);
         let node = found.and_then(|(_, value)| run.config().find(&plain(value)));
         node.map(|node| vec![node]).ok_or_else(|| {
-            let keeper = run.name(keeper);
+            let owner = run.name(owner);
             let entry = plain(&entry);
-            CommandError(format!("{keeper} has no {} right now", excerpt(&entry)))
+            CommandError(format!("{owner} has no {} right now", excerpt(&entry)))
         })
     })
 }
@@ -71,19 +72,19 @@ fn call(
     words: &Words,
     names: Names,
 ) -> Result<OwnCommand<Hosted>, CommandError> {
-    let given: Vec<_> = words.rest().split_whitespace().collect();
+    let tokens: Vec<_> = words.rest().split_whitespace().collect();
     let required = command
         .arguments
         .iter()
         .filter(|argument| !argument.is_optional);
-    if !(required.count() + 1..=command.arguments.len() + 1).contains(&given.len()) {
+    if !(required.count() + 1..=command.arguments.len() + 1).contains(&tokens.len()) {
         return Err(CommandError(format!(
             "use {}",
             usage(setup.protocol, command)
         )));
     }
     let verb = command.verb();
-    let node = names.node(given[0])?;
+    let node = names.node(tokens[0])?;
     if setup.classes[node.index()] != command.class {
         let allowed = setup.members(command.class).join(", ");
         let name = names.of(node);
@@ -93,7 +94,7 @@ fn call(
     }
     let mut line = format!("{verb} {}", names.of(node));
     let mut fields = Vec::new();
-    for (argument, word) in command.arguments.iter().zip(&given[1..]) {
+    for (argument, word) in command.arguments.iter().zip(&tokens[1..]) {
         let value = value(argument, word)?;
         line.extend([" ", &plain(&value)]);
         fields.push((text(&argument.name), value));
@@ -105,12 +106,12 @@ fn call(
 }
 
 fn value(argument: &Argument, word: &str) -> Result<Datum, CommandError> {
-    let (value, what) = match argument.kind {
+    let (value, expected) = match argument.kind {
         ArgumentKind::Text => return Ok(text(word)),
         ArgumentKind::Int => (word.parse().ok().map(Datum::Int), "a whole number"),
         ArgumentKind::Float => (number::read(word).map(Datum::Float), "a number"),
     };
     let name = &argument.name;
     let word = excerpt(word);
-    value.ok_or_else(|| CommandError(format!("{name} must be {what}, not '{word}'")))
+    value.ok_or_else(|| CommandError(format!("{name} must be {expected}, not '{word}'")))
 }

@@ -6,7 +6,7 @@ use faultline_view::{Label, Tone};
 
 use super::widgets::Fields;
 
-/// The most places of a log or a queue.
+/// The most slots that a log or a queue is drawn with.
 const PLACES_MAX: usize = 16;
 /// Each sign's name, and what the text alternative calls it.
 const SIGNS: [(&str, Badge, &str); 5] = [
@@ -23,7 +23,7 @@ pub enum Item {
     /// A label, its colour, and whether its outline is solid.
     Chip(Label, Tone, bool),
     Tile(Tile),
-    /// An empty place.
+    /// An empty slot.
     Blank,
     Places(Places),
     Dots(Dots),
@@ -60,15 +60,15 @@ pub enum Form {
     Steps,
 }
 
-/// A fixed number of places, some of them filled.
+/// A log, queue or state machine, drawn as a fixed number of slots, some of which are filled.
 #[derive(Clone, Debug)]
 pub struct Places {
     pub form: Form,
     pub cells: Vec<Item>,
     pub size: usize,
-    /// How many items do not fit into the places.
+    /// How many items do not fit into the slots.
     pub further: usize,
-    /// A word that every place has room for.
+    /// A sample text that every slot must be wide enough for.
     pub widest: Label,
     pub words: Label,
 }
@@ -99,23 +99,25 @@ impl Dots {
         let count = |group: &Fields| group.number(1).unwrap_or(0.0).max(0.0);
         let tone = |group: &Fields| group.tone(0).unwrap_or(Tone::Series(0));
         let total = counts.clone().fold(0.0, |sum, group| sum + count(&group));
-        let wanted = (total / fields.number(5).unwrap_or(1.0)).ceil() as usize;
+        let needed = (total / fields.number(5).unwrap_or(1.0)).ceil() as usize;
         let size = fields.whole(4).clamp(1, PLACES_MAX);
         // Sainte-Laguë's method gives each colour its share of the dots, evenly mixed.
         let mut tones: Vec<Tone> = Vec::new();
-        for _ in 0..wanted.min(size) {
-            let claim = |group: &Fields| {
-                let given = tones.iter().filter(|dot| **dot == tone(group)).count();
-                count(group) / (given as f64 + 0.5)
+        for _ in 0..needed.min(size) {
+            let quotient = |group: &Fields| {
+                let assigned = tones.iter().filter(|dot| **dot == tone(group)).count();
+                count(group) / (assigned as f64 + 0.5)
             };
-            let next = counts.clone().max_by(|a, b| claim(a).total_cmp(&claim(b)));
+            let next = counts
+                .clone()
+                .max_by(|a, b| quotient(a).total_cmp(&quotient(b)));
             tones.extend(next.as_ref().map(tone));
         }
         Self {
             tones,
             size,
             total,
-            overflows: wanted > size,
+            overflows: needed > size,
             words: fields.text(1).into(),
         }
     }
@@ -265,7 +267,7 @@ impl Item {
 
     /// Its text alternative.
     pub fn describe(&self) -> String {
-        let (what, remarks) = match self {
+        let (subject, remarks) = match self {
             Self::Blank => ("a gap".to_owned(), ["", "", ""]),
             Self::Coins(count, ..) => (format!("{count} coins"), ["", "", ""]),
             Self::Dots(dots) => (
@@ -290,10 +292,10 @@ impl Item {
             .into_iter()
             .filter(|remark| !remark.is_empty())
             .collect();
-        match (what.trim(), remarks.join(", ").as_str()) {
+        match (subject.trim(), remarks.join(", ").as_str()) {
             ("", "") => "empty".to_owned(),
             (only, "") | ("", only) => only.to_owned(),
-            (what, remarks) => format!("{what} ({remarks})"),
+            (subject, remarks) => format!("{subject} ({remarks})"),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A protocol's invariants, liveness properties and checkers, as a test suite asks about them.
+//! Evaluates a protocol's invariants, liveness properties and checkers for a test suite.
 
 use faultline_evidence::{Breach, Call, StageView, activity};
 use faultline_runtime::checker::Violation;
@@ -49,40 +49,41 @@ impl<'a> Judge<'a> {
         self.examine(name, limit).map_err(Into::into)
     }
 
-    /// [`check`](Self::check), with evidence.
+    /// Like [`check`](Self::check), but a failure also points at the node and the call that caused
+    /// it.
     #[doc(hidden)]
     pub fn examine(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
-        self.ask(name, limit).map_err(|breach| {
+        self.evaluate(name, limit).map_err(|breach| {
             let node = breach.clue.node.or_else(|| blame::only_suspect(self.lab));
             breach.on_node(node).in_view(StageView::Cluster)
         })
     }
 
-    fn ask(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
+    fn evaluate(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
         let mut liveness = self.observer.liveness.iter();
         if let Some(property) = liveness.find(|property| property.declared.name == name) {
-            return self.is_in_time(property, limit.map_or(property.within, span));
+            return self.check_deadline(property, limit.map_or(property.within, span));
         }
         let mut properties = self.lab.properties().into_iter();
         match properties
             .find(|property| property.name == name)
             .map(|property| property.state)
         {
-            Some(PropertyState::Violated { at }) => Err(self.violated(name, at)),
+            Some(PropertyState::Violated { at }) => Err(self.invariant_breach(name, at)),
             // The run itself saw no violation, but the judge's own final sample may have found one.
             Some(_) => match self.observer.violation(name) {
-                Some(why) => Err(dated(why, self.lab.now())),
+                Some(reason) => Err(timed_breach(reason, self.lab.now())),
                 None => Ok(()),
             },
-            None => self.ask_checker(name, limit),
+            None => self.run_checker(name, limit),
         }
     }
 
     /// Blames the step that violated an invariant.
-    fn violated(&self, invariant: &str, at: Time) -> Breach {
-        let why = self.observer.violation(invariant).unwrap_or_default();
+    fn invariant_breach(&self, invariant: &str, at: Time) -> Breach {
+        let reason = self.observer.violation(invariant).unwrap_or_default();
         if let Some(cause) = self.observer.cause_of(invariant) {
-            return blame::at_cause(dated(why, at), self.lab, cause);
+            return blame::at_cause(timed_breach(reason, at), self.lab, cause);
         }
         let next = self.observer.entry_after(invariant);
         let trigger = Call::triggers(self.lab, at)
@@ -91,20 +92,22 @@ impl<'a> Judge<'a> {
         // If invariants are only sampled at intervals, any step since the previous sample may be at
         // fault, so blame none.
         let Some(trigger) = trigger.filter(|_| self.observer.settings.interval.is_none()) else {
-            return dated(why, at);
+            return timed_breach(reason, at);
         };
         let is_learners = trigger
             .node
             .is_some_and(|node| blame::is_replaceable(self.lab, node));
         let breach = match activity(trigger, Names(&self.lab.node_names())).filter(|_| is_learners)
         {
-            Some(activity) => Breach::new(format!("{why} {activity} at {}.", seconds(at))).at(at),
-            None => dated(why, at),
+            Some(activity) => {
+                Breach::new(format!("{reason} {activity} at {}.", seconds(at))).at(at)
+            }
+            None => timed_breach(reason, at),
         };
         blame::at_trigger(breach, self.lab, trigger)
     }
 
-    fn is_in_time(&self, property: &Liveness, within: Span) -> Result<(), Breach> {
+    fn check_deadline(&self, property: &Liveness, within: Span) -> Result<(), Breach> {
         let Some(overdue) = property.overdue(self.last_fault, self.lab.now(), within) else {
             return Ok(());
         };
@@ -121,15 +124,15 @@ impl<'a> Judge<'a> {
         } else {
             format!(", after a wait of {waited}")
         };
-        let found = format!("{reason} The deadline passed at {deadline}{start}.");
-        let breach = Breach::new(found).at(overdue.deadline);
+        let message = format!("{reason} The deadline passed at {deadline}{start}.");
+        let breach = Breach::new(message).at(overdue.deadline);
         Err(match overdue.cause {
             Some(cause) => blame::at_cause(breach, self.lab, cause),
             None => breach.on_node(overdue.node),
         })
     }
 
-    fn ask_checker(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
+    fn run_checker(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
         let setup = &self.lab.scene::<Hosted>().system.setup;
         let end = self.lab.now();
         let limit = match limit {
@@ -146,7 +149,7 @@ impl<'a> Judge<'a> {
                 let [at, sent] =
                     [1, 4].map(|index| Some(end.min(Time::ZERO + span(answer.number(index)?))));
                 let [node, sender] = [2, 3].map(|index| setup.find(answer.text(index)));
-                let breach = dated(answer.text(0), at.unwrap_or(end));
+                let breach = timed_breach(answer.text(0), at.unwrap_or(end));
                 if let Some(cause) = Cause::read(answer.list(5), setup) {
                     return Err(blame::at_cause(breach, self.lab, &cause));
                 }
@@ -168,18 +171,18 @@ fn span(seconds: f64) -> Span {
 }
 
 /// A violation whose text says when it happened.
-fn dated(found: &str, at: Time) -> Breach {
-    let lower = found.to_lowercase();
+fn timed_breach(message: &str, at: Time) -> Breach {
+    let lower = message.to_lowercase();
     let words: Vec<_> = lower.split_whitespace().collect();
     let states_time = words.windows(3).any(|words| {
         matches!(words[0], "at" | "by" | "from" | "since" | "until")
             && words[1].starts_with(|c: char| c.is_ascii_digit())
             && words[2].trim_end_matches(|c: char| c.is_ascii_punctuation()) == "s"
     });
-    let found = if states_time {
-        found.to_owned()
+    let message = if states_time {
+        message.to_owned()
     } else {
-        format!("{found} That was at {}.", seconds(at))
+        format!("{message} That was at {}.", seconds(at))
     };
-    Breach::new(found).at(at)
+    Breach::new(message).at(at)
 }

@@ -1,4 +1,5 @@
-//! An `@eventually` function, and what it has returned in the course of a run.
+//! A liveness property (an `@eventually` function in Python), and the values that it has returned
+//! during a run.
 
 use std::rc::Rc;
 

@@ -1,5 +1,5 @@
-//! A protocol at work: a picture of its own, or the cluster with each node's card beside it or in
-//! a table.
+//! The diagram of a hosted protocol. It is either the picture that the protocol draws itself, or
+//! the cluster with each node's card (the state that the node shows) beside it or in a table.
 
 mod cards;
 mod items;
@@ -21,7 +21,7 @@ use super::{Hosted, observer, plain};
 use crate::caption::label_once;
 use scene::{Actor, Picture};
 
-/// The characters of a message's second line.
+/// The maximum length of a message's second line, in characters.
 const DETAIL_MAX: usize = 24;
 /// The colour that marks a message as one to leave out of the picture.
 const HIDDEN: Tone = Tone::Paper;
@@ -64,17 +64,17 @@ pub(super) fn view(run: &Scene<Hosted>) -> (Topology, Mechanism) {
         .links(|a, b| observer.scenery.is_route(a, b) || is_linked(setup, a, b))
         .build();
     cluster.messages.retain(|message| message.tone != HIDDEN);
-    let shown: Vec<_> = run
+    let visible: Vec<_> = run
         .ids()
         .zip(cards)
         .filter(|(_, card)| !card.is_hidden)
         .collect();
-    let id = |index: u32| shown[index as usize].0;
+    let id = |index: u32| visible[index as usize].0;
     cluster
         .losses
         .retain(|loss| observer.scenery.is_route(id(loss.from), id(loss.to)));
     let mut nodes = Vec::new();
-    for ((id, card), node) in shown.into_iter().zip(&mut cluster.nodes) {
+    for ((id, card), node) in visible.into_iter().zip(&mut cluster.nodes) {
         node.timer.take_if(|_| card.hides_timer);
         nodes.push(actor(run, id, card, node));
     }
@@ -83,12 +83,12 @@ pub(super) fn view(run: &Scene<Hosted>) -> (Topology, Mechanism) {
     {
         cluster.timer_name = Default::default();
     }
-    let violation = observer.first_violation().map(|(name, why)| {
+    let violation = observer.first_violation().map(|(name, reason)| {
         let mut invariants = observer.invariants.iter();
         let rule = invariants.find(|invariant| invariant.name == *name);
         let rule = rule.map_or(name, |invariant| &invariant.text);
         let short = "An invariant is violated.".to_owned();
-        vec![why.clone(), format!("Violated: {rule}."), short]
+        vec![reason.clone(), format!("Violated: {rule}."), short]
     });
     let has_picture = run.nodes().iter().any(|node| node.card.is_look)
         || observer.scenery.blocks().next().is_some()
@@ -169,7 +169,8 @@ fn is_linked(setup: &Setup, a: NodeId, b: NodeId) -> bool {
     }
 }
 
-/// By default each class is a column, and the nodes of a single class stand around the middle.
+/// A node's relative position. By default each class is a column, and the nodes of a single class
+/// stand around the middle.
 fn place(setup: &Setup, id: NodeId) -> Point {
     let class = setup.classes[id.index()];
     let columns = setup.protocol.classes.len();
@@ -203,14 +204,14 @@ fn place(setup: &Setup, id: NodeId) -> Point {
 
 /// Unless the protocol gives the message a style, a request has its sender's colour, and a reply
 /// has the requester's.
-fn style(flight: &Flight<'_, Packet>, own: Option<Fields>, cards: &[Card]) -> MessageStyle {
+fn style(flight: &Flight<'_, Packet>, custom: Option<Fields>, cards: &[Card]) -> MessageStyle {
     let Packet { body, is_reply, .. } = flight.message;
-    let given = |index| own.filter(|own| own.get(index).is_some());
-    let name = given(0).map_or_else(
+    let if_set = |index| custom.filter(|custom| custom.get(index).is_some());
+    let name = if_set(0).map_or_else(
         || shortened(body.kind(), 20),
-        |own| shortened(own.text(0), DETAIL_MAX),
+        |custom| shortened(custom.text(0), DETAIL_MAX),
     );
-    let style = if given(3).map_or(*is_reply, |own| own.flag(3)) {
+    let style = if if_set(3).map_or(*is_reply, |custom| custom.flag(3)) {
         MessageStyle::reply(name)
     } else {
         MessageStyle::request(name)
@@ -224,13 +225,15 @@ fn style(flight: &Flight<'_, Packet>, own: Option<Fields>, cards: &[Card]) -> Me
         .iter()
         .find_map(|id| cards[id.index()].tone)
         .unwrap_or(Tone::Series(0));
-    if let Some(own) = own {
-        let tone = if own.flag(4) {
+    if let Some(custom) = custom {
+        let tone = if custom.flag(4) {
             HIDDEN
         } else {
-            own.tone(1).unwrap_or(tone)
+            custom.tone(1).unwrap_or(tone)
         };
-        return style.tone(tone).detail(shortened(own.text(2), DETAIL_MAX));
+        return style
+            .tone(tone)
+            .detail(shortened(custom.text(2), DETAIL_MAX));
     }
     let mut detail = String::new();
     for field in body.fields().filter_map(field) {
@@ -274,10 +277,10 @@ impl Stage {
             let factor = (row.width - 1.0) / pen.body(Tone::Bad).bold().width(wordings[0]).max(1.0);
             let style = pen.scaled(factor.min(1.0), Tone::Bad).bold().centered();
             pen.text_within(&wordings, row.at(0.5, 0.45), style, row.width);
-        } else if let Some((words, tone)) = self.headline().filter(|_| pen.shows("headline")) {
-            let factor = row.width / pen.body(*tone).width(words).max(1.0);
+        } else if let Some((text, tone)) = self.headline().filter(|_| pen.shows("headline")) {
+            let factor = row.width / pen.body(*tone).width(text).max(1.0);
             let style = pen.scaled(factor.min(1.12), *tone).centered();
-            items::fitted_text(words, row.at(0.5, 0.45), style, row.width, pen);
+            items::fitted_text(text, row.at(0.5, 0.45), style, row.width, pen);
         }
     }
 
@@ -352,7 +355,7 @@ impl Diagram for Stage {
 
     fn describe(&self) -> Vec<String> {
         let mut sentences = Vec::from_iter(self.violation.first().cloned());
-        sentences.extend(self.headline().map(|(words, _)| words.to_string()));
+        sentences.extend(self.headline().map(|(text, _)| text.to_string()));
         sentences.extend(self.nodes.iter().filter_map(Actor::describe));
         if let Some(picture) = &self.picture {
             sentences.extend(picture.describe(&self.nodes));

@@ -37,12 +37,12 @@ pub fn latest(run: &Scene<Hosted>, count: usize) -> Vec<(Time, String)> {
         });
         events.extend(sent(run, messages, count));
         events.extend(run.narrate_log(count, |node, line| {
-            let (verb, what) = match line {
+            let (verb, object) = match line {
                 Line::Commanded(body) => ("gets the command", body.kind().replace('_', "-")),
                 Line::Recorded(event) => ("records", plain(event.first()?)),
                 _ => return None,
             };
-            Some(format!("{} {verb} {}.", run.title(node), quoted(&what)))
+            Some(format!("{} {verb} {}.", run.title(node), quoted(&object)))
         }));
     }
     newest(events, count)

@@ -1,4 +1,5 @@
-//! Reports events to the program's observer, and keeps its conclusions.
+//! Reports events to the observer, the extra copy of the program that evaluates invariants and
+//! metrics, and stores its results.
 //!
 //! `crates/python/script/python/library/_observer.py` is the Python side of this interface.
 
@@ -22,7 +23,7 @@ use super::{plain, text};
 
 /// A node's state as it was last reported to the observer.
 #[derive(Clone, Default)]
-struct Seen {
+struct ReportedState {
     status: &'static str,
     incarnation: u32,
     clock_offset: i64,
@@ -51,11 +52,11 @@ pub struct Observer {
     /// cause that it names, if any.
     origins: Vec<(EntryId, Option<Cause>)>,
     turn: Turn,
-    seen: Vec<Seen>,
+    seen: Vec<ReportedState>,
     /// The number of lost messages reported to the observer.
     losses: u64,
     /// Whether events have been reported since the last sample of the nodes.
-    is_behind: bool,
+    needs_sample: bool,
     pending: Vec<(NodeId, Line)>,
 }
 
@@ -79,18 +80,18 @@ impl Observer {
                 life: Time::ZERO,
                 number: 0,
             },
-            seen: vec![Seen::default(); setup.names.len()],
+            seen: vec![ReportedState::default(); setup.names.len()],
             settings: Rc::default(),
             losses: 0,
-            is_behind: false,
+            needs_sample: false,
             pending: Vec::new(),
         };
         if let Some(listed) = observer.ask(setup, "_properties", &Vec::new) {
             let [invariants, liveness] = [0, 1].map(|role| Fields::of(&listed).list(role).each());
-            let invariants = invariants.map(|fields| declared(fields, fields.text(2)));
+            let invariants = invariants.map(|fields| read_invariant(fields, fields.text(2)));
             observer.invariants = interned(invariants.collect());
             observer.has_narration = Fields::of(&listed).list(2).count() > 0;
-            observer.liveness = liveness.map(eventually).collect();
+            observer.liveness = liveness.map(read_liveness).collect();
         }
         if let Some(answer) = observer.ask(setup, "_settings", &Vec::new) {
             observer.settings = Rc::new(Settings::read(&answer, setup));
@@ -100,7 +101,7 @@ impl Observer {
 
     pub fn violation(&self, invariant: &str) -> Option<&str> {
         let found = self.violations.iter().find(|(name, _)| name == invariant);
-        found.map(|(_, why)| why.as_str())
+        found.map(|(_, reason)| reason.as_str())
     }
 
     /// The first entry of the trace after the step that violated an invariant.
@@ -148,7 +149,7 @@ impl Observer {
             return true;
         };
         let index = |time: Time| time.as_nanos() / interval.as_nanos();
-        let has_fault = |(id, seen): (NodeId, &Seen)| {
+        let has_fault = |(id, seen): (NodeId, &ReportedState)| {
             (seen.status, seen.incarnation) != (status(world, id), world.life(id))
         };
         index(next) > index(world.now())
@@ -166,11 +167,11 @@ impl Observer {
         let pending = std::mem::take(&mut self.pending);
         let dropped = world.counts().dropped;
         let lost = dropped - std::mem::replace(&mut self.losses, dropped);
-        let has_news = !pending.is_empty() || lost > 0 || changed.contains(&true);
-        if !(has_news || is_sample && self.is_behind) {
+        let has_changes = !pending.is_empty() || lost > 0 || changed.contains(&true);
+        if !(has_changes || is_sample && self.needs_sample) {
             return;
         }
-        self.is_behind = !is_sample;
+        self.needs_sample = !is_sample;
         let setup = world.config();
         let seen = self.seen.clone();
         let arguments = || {
@@ -186,7 +187,7 @@ impl Observer {
             ]
         };
         if let Some(Datum::List(answer)) = self.ask(setup, "_observe", &arguments) {
-            self.take(answer, world);
+            self.apply_answer(answer, world);
         }
         self.scenery.note_sends(&pending);
     }
@@ -204,7 +205,7 @@ impl Observer {
 
     /// Records a node's current state, and returns whether it has changed.
     fn update(&mut self, world: &World<Machine>, id: NodeId) -> bool {
-        let now = Seen {
+        let now = ReportedState {
             status: status(world, id),
             incarnation: world.life(id),
             clock_offset: world.clock_offset_of(id),
@@ -220,7 +221,7 @@ impl Observer {
 
     /// Applies the observer's answer. That holds new violations, progress, the metrics, the
     /// results, new sentences and the scenery, each None if it has not changed.
-    fn take(&mut self, answer: Vec<Datum>, world: &World<Machine>) {
+    fn apply_answer(&mut self, answer: Vec<Datum>, world: &World<Machine>) {
         let Ok([violations, progress, metrics, results, sentences, scenery]) =
             <[Datum; 6]>::try_from(answer)
         else {
@@ -236,9 +237,9 @@ impl Observer {
         if let Datum::Dict(violations) = violations {
             for (name, violation) in &violations {
                 let violation = Fields::of(violation);
-                let words = plain(name).replace('_', " ");
+                let label = plain(name).replace('_', " ");
                 self.journal
-                    .tell(now, format!("The invariant “{words}” is violated."));
+                    .tell(now, format!("The invariant “{label}” is violated."));
                 self.violations
                     .push((plain(name), violation.text(0).to_owned()));
                 let cause = Cause::read(violation.list(4), world.config());
@@ -262,7 +263,7 @@ impl Observer {
             }
         }
         if let Datum::Dict(metrics) = metrics {
-            let metric = |(name, value): &(Datum, Datum)| (plain(name).into(), measured(value));
+            let metric = |(name, value): &(Datum, Datum)| (plain(name).into(), metric_value(value));
             self.metrics = Rc::new(metrics.iter().map(metric).collect());
         }
         if results != Datum::None {
@@ -297,13 +298,13 @@ pub fn clock(world: &World<Machine>, id: NodeId) -> f64 {
     world.clock_of(id).as_secs_f64() + world.clock_offset_of(id) as f64 / 1e9
 }
 
-fn node(world: &World<Machine>, id: NodeId, seen: &Seen, has_changed: bool) -> Datum {
+fn node(world: &World<Machine>, id: NodeId, seen: &ReportedState, has_changed: bool) -> Datum {
     let name = text(&world.config().names[id.index()]);
     let mut parts = vec![name, Datum::Float(clock(world, id))];
     if has_changed {
-        let kept = [&seen.state, &seen.disk].map(|entries| Datum::Dict(Entries::clone(entries)));
+        let stores = [&seen.state, &seen.disk].map(|entries| Datum::Dict(Entries::clone(entries)));
         parts.extend([text(seen.status), Datum::Int(seen.incarnation.into())]);
-        parts.extend(kept);
+        parts.extend(stores);
     }
     Datum::List(parts)
 }
@@ -331,16 +332,16 @@ fn event(setup: &Setup, id: NodeId, line: &Line) -> Datum {
     Datum::List(parts)
 }
 
-fn eventually(fields: Fields) -> Liveness {
+fn read_liveness(fields: Fields) -> Liveness {
     let options = fields.list(2);
     let within = Span::from_secs(1).scaled(options.number(1).unwrap_or_default());
     Liveness::new(
-        &interned(vec![declared(fields, options.text(0))])[0],
+        &interned(vec![read_invariant(fields, options.text(0))])[0],
         within,
     )
 }
 
-fn declared(fields: Fields, survives: &str) -> Invariant {
+fn read_invariant(fields: Fields, survives: &str) -> Invariant {
     let kinds = survives.split_whitespace();
     Invariant {
         name: fields.text(0).to_owned(),
@@ -349,7 +350,7 @@ fn declared(fields: Fields, survives: &str) -> Invariant {
     }
 }
 
-fn measured(value: &Datum) -> MetricValue {
+fn metric_value(value: &Datum) -> MetricValue {
     match value {
         Datum::Int(number) => MetricValue::Int(*number),
         Datum::Float(number) if number.is_finite() => MetricValue::Float(*number),

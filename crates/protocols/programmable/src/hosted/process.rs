@@ -33,8 +33,8 @@ pub fn builtins() -> Vec<Builtin> {
         usage: "node.record(kind, fields)",
         help: "Adds an event to the history that invariants read.",
         call: |program, arguments| {
-            if let Some(what) = arguments.iter().find_map(unfit) {
-                return Err(format!("an event holds only JSON data, so not {what}").into());
+            if let Some(problem) = arguments.iter().find_map(unfit) {
+                return Err(format!("an event holds only JSON data, so not {problem}").into());
             }
             // Verdicts depend on send and receive events, so a program must not be able to forge
             // them.
@@ -225,7 +225,7 @@ pub struct Machine {
 type Out<'a> = Outbox<'a, Machine>;
 
 impl Machine {
-    fn call(&mut self, function: &'static str, about: &dyn Fn() -> Datum, out: &mut Out) {
+    fn call(&mut self, function: &'static str, second_argument: &dyn Fn() -> Datum, out: &mut Out) {
         if self.is_crashing {
             return;
         }
@@ -237,7 +237,7 @@ impl Machine {
         let name = setup.names[out.me().index()].clone();
         let peers = members.iter().filter(|other| **other != name);
         let peers: Vec<_> = peers.cloned().collect();
-        let around = Surroundings {
+        let surroundings = Surroundings {
             name,
             all: members,
             neighbours: &peers,
@@ -246,7 +246,13 @@ impl Machine {
         let mut disk = Rc::clone(out.disk());
         self.handlers.clock_offset = out.clock_offset();
         let handler = (function, code.builtins);
-        let answer = (self.handlers).ask(&**program, handler, &around, Some(about), &mut disk);
+        let answer = (self.handlers).ask(
+            &**program,
+            handler,
+            &surroundings,
+            Some(second_argument),
+            &mut disk,
+        );
         let Some((card, emitted)) = answer else {
             return;
         };
@@ -256,29 +262,29 @@ impl Machine {
         if card != Datum::None {
             self.card = Rc::new(Card::read(&card));
         }
-        let is = |emitted: Option<&Datum>, word: &str| match emitted {
-            Some(Datum::List(parts)) => parts.first() == Some(&text(word)),
+        let has_tag = |emitted: Option<&Datum>, tag: &str| match emitted {
+            Some(Datum::List(parts)) => parts.first() == Some(&text(tag)),
             _ => false,
         };
         for (index, entry) in emitted.iter().enumerate() {
-            let is_reply = is(emitted.get(index + 1), REPLY);
+            let is_reply = has_tag(emitted.get(index + 1), REPLY);
             match (effect(entry), entry) {
                 (Some(effect), _) => {
-                    if let Err(why) = self.apply(effect, is_reply, &peers, out) {
-                        return program.refuse(function, &why);
+                    if let Err(reason) = self.apply(effect, is_reply, &peers, out) {
+                        return program.refuse(function, &reason);
                     }
                 }
-                (None, _) if is(Some(entry), CRASH) => {
+                (None, _) if has_tag(Some(entry), CRASH) => {
                     // Checkers excuse a node that is down, so a learner's class must not be able to
                     // crash itself.
                     if !setup.class(out.me()).is_fixed {
-                        let why = "only a class with @runs_on(fixed=True) may call crash()";
-                        return program.refuse(function, why);
+                        let reason = "only a class with @runs_on(fixed=True) may call crash()";
+                        return program.refuse(function, reason);
                     }
                     self.is_crashing = true;
                     out.report(Line::Crashing);
                 }
-                (None, Datum::List(parts)) if is(Some(entry), RECORD) => {
+                (None, Datum::List(parts)) if has_tag(Some(entry), RECORD) => {
                     out.report(Line::Recorded(parts[1..].into()));
                 }
                 _ => {}
@@ -333,12 +339,12 @@ impl Machine {
     }
 
     fn cancel(&mut self, name: &Label, out: &mut Out) {
-        if let Some(id) = self.forget(name) {
+        if let Some(id) = self.remove_timer(name) {
             out.cancel_timer(id);
         }
     }
 
-    fn forget(&mut self, name: &Label) -> Option<TimerId> {
+    fn remove_timer(&mut self, name: &Label) -> Option<TimerId> {
         let index = self.timers.iter().position(|(known, _)| known == name)?;
         Some(self.timers.swap_remove(index).1)
     }
@@ -377,7 +383,7 @@ impl Process for Machine {
     }
 
     fn on_timer(&mut self, timer: Timer, out: &mut Out) {
-        self.forget(&timer.name);
+        self.remove_timer(&timer.name);
         self.call(ON_TIMER, &|| text(&timer.name), out);
     }
 

@@ -14,7 +14,7 @@ const LOG_ROWS_MAX: usize = 10;
 /// A table gives up its caption before it shows fewer rows than this.
 const CAPTIONED_ROWS_MIN: usize = 3;
 /// The size of a bar, in pixels beside 16-pixel type.
-const BAR: (f32, f32) = (90.0, 10.0);
+const BAR_SIZE: (f32, f32) = (90.0, 10.0);
 
 /// The headline, and the picture beneath it.
 pub fn view(run: &Scene<Hosted>) -> (Block, Picture) {
@@ -68,36 +68,36 @@ fn captioned(block: Block, caption: &str) -> Block {
     column([block, text(caption).quiet().size(TextSize::Small)]).gap(0.5)
 }
 
-fn chip(words: Block, tone: Tone, is_solid: bool) -> Block {
+fn chip(label: Block, tone: Tone, is_solid: bool) -> Block {
     if is_solid {
-        words.filled(Tone::Paper).outlined(tone)
+        label.filled(Tone::Paper).outlined(tone)
     } else {
-        words.filled(Tone::Paper).outlined(tone).line(Line::Dashed)
+        label.filled(Tone::Paper).outlined(tone).line(Line::Dashed)
     }
 }
 
 fn item(item: &Item) -> Block {
-    let words = text(item.words());
+    let label = text(item.words());
     match *item {
-        Item::Chip(_, tone, is_solid) => chip(words.strong(), tone, is_solid),
+        Item::Chip(_, tone, is_solid) => chip(label.strong(), tone, is_solid),
         Item::Bar(_, tone, share) => {
-            let bar = drawing(BAR.0, BAR.1, |list| {
-                let filled = BAR.0 * share.clamp(0.0, 1.0) as f32;
-                for (width, tone) in [(BAR.0, Tone::Hair), (filled, tone.area())] {
+            let bar = drawing(BAR_SIZE.0, BAR_SIZE.1, |list| {
+                let filled = BAR_SIZE.0 * share.clamp(0.0, 1.0) as f32;
+                for (width, tone) in [(BAR_SIZE.0, Tone::Hair), (filled, tone.area())] {
                     list.rect(
-                        Rect::new(0.0, 0.0, width, BAR.1),
+                        Rect::new(0.0, 0.0, width, BAR_SIZE.1),
                         2.0,
                         Some(tone.into()),
                         None,
                     );
                 }
             });
-            row([bar, words]).gap(0.4)
+            row([bar, label]).gap(0.4)
         }
-        Item::Text(_, tone) => words.tone(tone),
+        Item::Text(_, tone) => label.tone(tone),
         Item::Tile(ref tile) => {
             let tone = tile.tone.unwrap_or(Tone::Muted);
-            chip(words.strong().tone(tone), tone, tile.is_solid).says(item.describe())
+            chip(label.strong().tone(tone), tone, tile.is_solid).says(item.describe())
         }
         Item::Places(ref places) => {
             let further =
@@ -119,28 +119,29 @@ fn table(fields: Fields, now: f64) -> Block {
     let columns = 0..headings.count();
     let last = |count: usize| {
         let heading = |index| {
-            let words = text(headings.text(index)).quiet().size(TextSize::Small);
-            words.wide(1.0)
+            let label = text(headings.text(index)).quiet().size(TextSize::Small);
+            label.wide(1.0)
         };
         let head: Vec<_> = columns.clone().map(heading).collect();
-        let shown = rows.each().skip(rows.count() - count);
-        let shown = shown.map(|row| columns.clone().map(|at| cell(row.list(at), now)).collect());
-        grid([head].into_iter().chain(shown)).gap(0.45)
+        let visible = rows.each().skip(rows.count() - count);
+        let visible =
+            visible.map(|row| columns.clone().map(|at| cell(row.list(at), now)).collect());
+        grid([head].into_iter().chain(visible)).gap(0.45)
     };
     let caption = fields.text(4);
-    let (fewest, most) = if fields.flag(3) {
+    let (min_rows, max_rows) = if fields.flag(3) {
         (rows.count().min(1), rows.count().min(LOG_ROWS_MAX))
     } else if caption.is_empty() {
         return last(rows.count());
     } else {
         (rows.count(), rows.count())
     };
-    let counts = (fewest..=most).rev();
-    let explained = counts
+    let counts = (min_rows..=max_rows).rev();
+    let with_caption = counts
         .clone()
-        .filter(|count| !caption.is_empty() && *count >= most.min(CAPTIONED_ROWS_MIN))
+        .filter(|count| !caption.is_empty() && *count >= max_rows.min(CAPTIONED_ROWS_MIN))
         .map(|count| captioned(last(count), caption));
-    either(explained.chain(counts.map(last))).down(Align::Start)
+    either(with_caption.chain(counts.map(last))).down(Align::Start)
 }
 
 fn tiles(fields: Fields, now: f64) -> Block {

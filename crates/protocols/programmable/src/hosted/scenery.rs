@@ -1,5 +1,5 @@
-//! Stores the scenery that a protocol draws around its nodes. `_stage.py` is the Python side of
-//! this interface.
+//! Stores the scenery: the headlines, regions, tables and message styles that a protocol draws
+//! around its nodes. `_stage.py` is the Python side of this interface.
 
 use std::rc::Rc;
 
@@ -74,18 +74,18 @@ impl Scenery {
         let changes = Fields::of(changes);
         if let Some(Datum::List(blocks)) = changes.get(0) {
             self.blocks.resize(blocks.len(), Rc::new(Datum::None));
-            for (kept, block) in self.blocks.iter_mut().zip(blocks) {
+            for (stored, block) in self.blocks.iter_mut().zip(blocks) {
                 if *block != Datum::None {
-                    *kept = Rc::new(block.clone());
+                    *stored = Rc::new(block.clone());
                 }
             }
         }
         if self.styles.len() > 2 * world.counts().in_flight as usize + SPARE_STYLES {
-            let flying: Vec<_> = world
+            let in_flight: Vec<_> = world
                 .in_flight()
                 .map(|flight| (flight.from, flight.message.serial))
                 .collect();
-            self.styles.retain(|(key, _)| flying.contains(key));
+            self.styles.retain(|(key, _)| in_flight.contains(key));
         }
         for entry in changes.list(1).each() {
             if let (Some(from), Some(style)) = (world.config().find(entry.text(0)), entry.get(2)) {

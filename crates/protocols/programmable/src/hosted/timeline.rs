@@ -12,7 +12,7 @@ use super::widgets::Fields;
 /// How far a timeline scrolls past its last item, as a share of its length.
 const RESTING_MARGIN: f64 = 0.1;
 /// How long the arrow of a lost message is, as a share of the timeline's length.
-const LOST_LENGTH: f64 = 0.08;
+const LOST_ARROW_LENGTH: f64 = 0.08;
 
 /// The timeline as a chart. It scrolls with the run, and stops scrolling at the last activity.
 pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
@@ -27,7 +27,7 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
     let start = fields.number(3).unwrap_or((end - length).max(0.0));
     let event = |item: Fields| {
         let at = item.number(2)?;
-        let (until, usual) = match (item.text(0), item.text(4)) {
+        let (until, default_tone) = match (item.text(0), item.text(4)) {
             ("mark", "") => (None, Tone::Ink),
             ("mark", _) => (None, Tone::Series(0)),
             ("span", _) => (item.number(3).or(Some(now)), Tone::Series(0)),
@@ -39,7 +39,7 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
             until,
             mark: Caption {
                 words: item.text(4).into(),
-                tone: item.tone(5).unwrap_or(usual),
+                tone: item.tone(5).unwrap_or(default_tone),
                 is_solid: item.flag(6),
             },
         };
@@ -47,7 +47,7 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
     };
     let mut arrows = Vec::new();
     let mut arrow_labels = Vec::new();
-    let mut flying = Vec::new();
+    let mut in_flight = Vec::new();
     for item in items.clone().filter(|item| item.text(0) == "arrow") {
         let (Some(from), Some(to), Some(sent)) =
             (lane(item.text(1)), lane(item.text(4)), item.number(2))
@@ -55,7 +55,7 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
             continue;
         };
         let arrival = item.number(3).or_else(|| expected_arrival(run, item, sent));
-        let arrives = arrival.unwrap_or(sent + length * LOST_LENGTH);
+        let arrives = arrival.unwrap_or(sent + length * LOST_ARROW_LENGTH);
         let tone = item.tone(5).unwrap_or(Tone::Muted);
         let arrow = Arrow {
             dash: if item.flag(6) {
@@ -74,7 +74,7 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
             });
         }
         if item.number(3).is_none() && !arrow.is_lost {
-            flying.push(arrow)
+            in_flight.push(arrow)
         } else {
             arrows.push(arrow)
         }
@@ -88,12 +88,12 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
         }
     };
     // A timeline may show items in the future, unless it has arrows that track messages in flight.
-    let drawn_until = if flying.is_empty() {
+    let drawn_until = if in_flight.is_empty() {
         f64::INFINITY
     } else {
         now
     };
-    arrows.append(&mut flying);
+    arrows.append(&mut in_flight);
     let annotations = Annotations {
         cuts: fields.list(7).each().map(cut).collect(),
         arrow_labels,

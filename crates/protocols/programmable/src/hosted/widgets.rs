@@ -147,32 +147,36 @@ impl Card {
     /// Replaces each part of this card by that of `other`, if the other's is longer.
     pub fn grow(&mut self, other: &Self) {
         let length = |items: &[Item]| items.iter().map(|item| item.length() + 1).sum::<usize>();
-        for (own, other) in [
+        for (current, other) in [
             (&mut self.role, &other.role),
             (&mut self.caption, &other.caption),
         ] {
-            if other.len() > own.len() {
-                own.clone_from(other);
+            if other.len() > current.len() {
+                current.clone_from(other);
             }
         }
-        for (own, other) in [
+        for (current, other) in [
             (&mut self.value, &other.value),
             (&mut self.queue, &other.queue),
         ] {
-            if length(other.as_slice()) > length(own.as_slice()) {
-                own.clone_from(other);
+            if length(other.as_slice()) > length(current.as_slice()) {
+                current.clone_from(other);
             }
         }
         // When a row with a new label appears, drop the rows that `other` no longer has, or they
         // would pile up.
         let has = |rows: &[Row], row: &Row| rows.iter().any(|other| other.label == row.label);
         if !other.rows.iter().all(|row| has(&self.rows, row)) {
-            self.rows.retain(|own| has(&other.rows, own));
+            self.rows.retain(|current| has(&other.rows, current));
         }
         for row in &other.rows {
-            match self.rows.iter_mut().find(|own| own.label == row.label) {
-                Some(own) if length(&own.items) >= length(&row.items) => {}
-                Some(own) => own.clone_from(row),
+            match self
+                .rows
+                .iter_mut()
+                .find(|current| current.label == row.label)
+            {
+                Some(current) if length(&current.items) >= length(&row.items) => {}
+                Some(current) => current.clone_from(row),
                 None => self.rows.push(row.clone()),
             }
         }
@@ -186,8 +190,8 @@ pub fn interned<T: PartialEq + 'static>(value: Vec<T>) -> &'static [T] {
         static KNOWN: RefCell<Vec<&'static dyn Any>> = const { RefCell::new(Vec::new()) };
     }
     KNOWN.with_borrow_mut(|known| {
-        let mut alike = known.iter().filter_map(|any| any.downcast_ref::<Vec<T>>());
-        if let Some(found) = alike.find(|values| **values == value) {
+        let mut same_type = known.iter().filter_map(|any| any.downcast_ref::<Vec<T>>());
+        if let Some(found) = same_type.find(|values| **values == value) {
             return found.as_slice();
         }
         let leaked: &'static Vec<T> = Box::leak(Box::new(value));

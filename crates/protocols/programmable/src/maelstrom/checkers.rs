@@ -77,36 +77,36 @@ checkers![
     },
 ];
 
-type Checked = Result<(), Breach>;
+type CheckResult = Result<(), Breach>;
 
 /// Applies a rule to the history, and turns its finding into a violation that quotes the requests
 /// involved.
-fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) -> Checked {
+fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) -> CheckResult {
     let run = lab.scene::<Maelstrom>();
     let history = &run.system.judge.history;
     let settings = run.config();
     let Some(finding) = rule(history, settings) else {
         return Ok(());
     };
-    let found = finding.sentence() + &quotes::requests(&finding, history, settings);
+    let message = finding.sentence() + &quotes::requests(&finding, history, settings);
     let breach = Breach {
         at: finding.at,
-        ..Breach::new(found).on_line(finding.line)
+        ..Breach::new(message).on_line(finding.line)
     };
     // If a rejected request took effect, the mistake was to reject it.
     let rejected = finding
         .requests
         .iter()
         .copied()
-        .find(|place| history[*place].is_rejected());
+        .find(|index| history[*index].is_rejected());
     Err(match rejected.or(finding.blamed) {
-        Some(place) => at_request(breach, lab, &history[place]),
+        Some(index) => at_request(breach, lab, &history[index]),
         None if finding.category == Category::Storm => breach.on_node(finding.node),
         None => breach,
     })
 }
 
-fn correct_responses(lab: &Lab) -> Checked {
+fn correct_responses(lab: &Lab) -> CheckResult {
     let run = lab.scene::<Maelstrom>();
     let history = &run.system.judge.history;
     let settings = run.config();
@@ -125,7 +125,7 @@ fn correct_responses(lab: &Lab) -> Checked {
     }
 }
 
-fn converges(lab: &Lab) -> Checked {
+fn converges(lab: &Lab) -> CheckResult {
     report(lab, workload::divergence)?;
     report(lab, workload::silence)?;
     if lab.scene::<Maelstrom>().system.judge.is_over() {
@@ -139,10 +139,10 @@ fn converges(lab: &Lab) -> Checked {
 
 /// Checks that nodes respond within `limit` seconds. The time is measured at the node, so that a
 /// message lost between it and its client is not held against it.
-fn responds(lab: &Lab, limit: f64) -> Checked {
+fn responds(lab: &Lab, limit: f64) -> CheckResult {
     let stops = &lab.scene::<Maelstrom>().system.judge.stops;
     report(lab, |history, settings| {
-        history.iter().enumerate().find_map(|(place, request)| {
+        history.iter().enumerate().find_map(|(index, request)| {
             let received = request.received?;
             let deadline = received + Span::from_secs(1).scaled(limit);
             let is_stop = |(at, node): &(Time, NodeId)| {
@@ -163,24 +163,24 @@ fn responds(lab: &Lab, limit: f64) -> Checked {
             let text = format!("{node} received a {kind} request, but {outcome}");
             Some(Finding {
                 at: Some(request.replied.as_ref().map_or(deadline, |reply| reply.0)),
-                ..Finding::new("Unavailable", text, history, &[place])
+                ..Finding::new("Unavailable", text, history, &[index])
             })
         })
     })
 }
 
-fn succeeds(lab: &Lab, limit: f64) -> Checked {
+fn succeeds(lab: &Lab, limit: f64) -> CheckResult {
     report(lab, |history, _| {
-        let good = history.iter().filter(|request| request.is_ok()).count();
-        let all = history.len();
+        let succeeded = history.iter().filter(|request| request.is_ok()).count();
+        let total = history.len();
         let first = history.iter().position(|request| !request.is_ok())?;
-        let text = format!("only {good} of {all} requests succeeded");
-        ((good as f64) * 100.0 < limit * all as f64)
+        let text = format!("only {succeeded} of {total} requests succeeded");
+        ((succeeded as f64) * 100.0 < limit * total as f64)
             .then(|| Finding::new("Unavailable", text, history, &[first]))
     })
 }
 
-fn recovers(lab: &Lab, limit: f64) -> Checked {
+fn recovers(lab: &Lab, limit: f64) -> CheckResult {
     report(lab, |history, settings| {
         let may_conflict = settings.workload.is_transactional();
         let window = Span::from_secs(1).scaled(limit);
@@ -191,27 +191,28 @@ fn recovers(lab: &Lab, limit: f64) -> Checked {
                 && (writes || !may_conflict)
         };
         let is_excused = |node: NodeId| {
-            let mut all = history.iter();
+            let mut requests = history.iter();
             may_conflict
-                && all.any(|request| request.node == node && request.is_ok() && counts(request))
+                && requests
+                    .any(|request| request.node == node && request.is_ok() && counts(request))
         };
-        let mut all = history.iter();
-        let place = all
+        let mut requests = history.iter();
+        let index = requests
             .position(|request| !request.is_ok() && counts(request) && !is_excused(request.node))?;
-        let request = &history[place];
+        let request = &history[index];
         let node = settings.name(request.node);
         let start = seconds(request.start);
-        let what = if may_conflict {
+        let failure = if may_conflict {
             format!("{node} acknowledged no write from {start} onwards")
         } else {
             format!("a {} request to {node} failed", request.body.kind())
         };
-        let text = format!("{what}, although the faults were over");
-        Some(Finding::new("No recovery", text, history, &[place]))
+        let text = format!("{failure}, although the faults were over");
+        Some(Finding::new("No recovery", text, history, &[index]))
     })
 }
 
-fn no_storm(lab: &Lab) -> Checked {
+fn no_storm(lab: &Lab) -> CheckResult {
     let judge = &lab.scene::<Maelstrom>().system.judge;
     report(lab, |_, _| {
         let mut finding = judge.mistake(Category::Storm).cloned()?;
@@ -227,9 +228,9 @@ fn keeps_commits(history: &History, settings: &Settings) -> Option<Finding> {
         .iter()
         .enumerate()
         .filter(|(_, request)| request.is_ok());
-    lists.find_map(|(place, list)| {
+    lists.find_map(|(index, list)| {
         items(list.body.get("keys")).iter().find_map(|key| {
-            let commits = history[..place].iter().enumerate().filter(|(_, request)| {
+            let commits = history[..index].iter().enumerate().filter(|(_, request)| {
                 request.body.kind() == "commit_offsets"
                     && request.is_ok()
                     && request.end <= Some(list.start)
@@ -247,7 +248,7 @@ fn keeps_commits(history: &History, settings: &Settings) -> Option<Finding> {
             let offset = listed.map_or("no offset".into(), |offset| format!("offset {offset}"));
             let mut text =
                 format!("{node} listed {offset} for {log} after {highest} was committed");
-            let mut requests = vec![commit, place];
+            let mut requests = vec![commit, index];
             // Look for a commit of the lower offset that was answered in between, which would
             // explain why the offset moved back.
             let answered = |request: &Request| request.replied.as_ref().map(|(at, _)| *at);
@@ -279,7 +280,7 @@ struct Session<'a> {
 
 fn own_writes(history: &History, _: &Settings) -> Option<Finding> {
     let mut sessions = BTreeMap::<_, Session>::new();
-    for (place, request) in history
+    for (index, request) in history
         .iter()
         .enumerate()
         .filter(|(_, request)| request.is_ok())
@@ -288,20 +289,20 @@ fn own_writes(history: &History, _: &Settings) -> Option<Finding> {
             let session = sessions.entry((request.client, key)).or_default();
             if function != "r" {
                 session.overwritten = session.seen.len();
-                session.written = Some((value, place));
+                session.written = Some((value, index));
             } else if let Some((written, writer)) = session.written {
                 let is_stale = match value {
                     Datum::List(items) => !items.contains(written),
-                    _ if writer == place => value != written,
+                    _ if writer == index => value != written,
                     Datum::None => true,
                     _ => session.seen[..session.overwritten].contains(&value),
                 };
                 if is_stale {
-                    let by = if writer == place { "it" } else { "its client" };
-                    let name = transaction_name(place);
+                    let by = if writer == index { "it" } else { "its client" };
+                    let name = transaction_name(index);
                     let text =
                         format!("{name} read k{key}={value} after {by} had written {written}");
-                    let finding = Finding::new("Stale read", text, history, &[writer, place]);
+                    let finding = Finding::new("Stale read", text, history, &[writer, index]);
                     return Some(finding.accusing(format!("k{key}"), &[written, value]));
                 }
             }

@@ -1,5 +1,5 @@
-//! `g-counter` and `pn-counter`: a read is the sum of some additions, and in the end of all
-//! acknowledged ones.
+//! `g-counter` and `pn-counter`: a read returns the sum of some of the additions, and a final read
+//! must include all acknowledged ones.
 
 use faultline_runtime::code::Datum;
 use faultline_sim::{Stream, Time};
@@ -39,44 +39,43 @@ impl Bounds {
     }
 
     pub fn shift(&mut self, lower: i64, upper: i64, now: Time) {
-        let (least, most) = self.at(now);
-        self.0
-            .push((now, (least + lower, most.saturating_add(upper))));
+        let (min, max) = self.at(now);
+        self.0.push((now, (min + lower, max.saturating_add(upper))));
     }
 
-    pub fn check(&self, history: &History, place: usize, settings: &Settings) -> Option<Finding> {
-        let read = &history[place];
+    pub fn check(&self, history: &History, index: usize, settings: &Settings) -> Option<Finding> {
+        let read = &history[index];
         let value = int(read.result("value")?)?;
-        let (least, most) = self.at(read.end?);
-        (!(least..=most).contains(&value)).then(|| {
+        let (min, max) = self.at(read.end?);
+        (!(min..=max).contains(&value)).then(|| {
             let node = settings.name(read.node);
             let text =
-                format!("{node} returned {value} when the total had to be from {least} to {most}");
+                format!("{node} returned {value} when the total had to be from {min} to {max}");
             Finding {
-                figure: most,
-                ..Finding::new("Impossible total", text, history, &[place])
+                figure: max,
+                ..Finding::new("Impossible total", text, history, &[index])
             }
         })
     }
 }
 
 pub fn wrong_total(history: &History, settings: &Settings) -> Option<Finding> {
-    final_reads(history).find_map(|(place, read)| {
+    final_reads(history).find_map(|(index, read)| {
         let value = int(read.result("value")?)?;
         let mut acknowledged = 0;
-        let mut least = 0;
+        let mut min = 0;
         let mut uncertain = [0; DELTA_MAX + 1];
         for request in history.iter().filter(|request| !request.is_rejected()) {
             let delta = request.body.number("delta").unwrap_or(0);
             if request.is_ok() && request.end <= Some(read.start) {
                 acknowledged += delta;
             } else {
-                least += delta.min(0);
+                min += delta.min(0);
                 uncertain[delta.unsigned_abs() as usize] += 1;
             }
         }
         let possible = sums(uncertain);
-        let rest = usize::try_from(value.saturating_sub(acknowledged + least));
+        let rest = usize::try_from(value.saturating_sub(acknowledged + min));
         if rest.is_ok_and(|rest| possible.get(rest) == Some(&true)) {
             return None;
         }
@@ -85,7 +84,7 @@ pub fn wrong_total(history: &History, settings: &Settings) -> Option<Finding> {
         if possible.len() > 1 {
             text += ", and unacknowledged additions cannot explain the difference";
         }
-        Some(Finding::new("Wrong total", text, history, &[place]))
+        Some(Finding::new("Wrong total", text, history, &[index]))
     })
 }
 

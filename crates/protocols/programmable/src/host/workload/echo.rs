@@ -17,14 +17,14 @@ pub fn request(greeting: &str, number: i64) -> Body {
     )
 }
 
-pub fn check(history: &History, place: usize, settings: &Settings) -> Option<Finding> {
-    let request = &history[place];
+pub fn check(history: &History, index: usize, settings: &Settings) -> Option<Finding> {
+    let request = &history[index];
     let sent = request.body.get("echo")?;
     let returned = request.result("echo")?;
     (sent != returned).then(|| {
         let node = settings.name(request.node);
         let [sent, returned] = [sent, returned].map(|value| settings.excerpt(value));
         let text = format!("{node} received {sent} but returned {returned}");
-        Finding::new("Wrong echo", text, history, &[place])
+        Finding::new("Wrong echo", text, history, &[index])
     })
 }

@@ -149,51 +149,51 @@ pub fn records(request: &Request) -> Vec<Record<'_>> {
 }
 
 pub fn check(history: &History, settings: &Settings) -> Result<(), Box<Finding>> {
-    let logs = assemble(history, settings)?;
-    ordered_sends(history, settings)?;
-    for (place, _) in numbered(history) {
-        contiguous(history, place, &logs, settings)?;
+    let logs = index_logs(history, settings)?;
+    check_send_order(history, settings)?;
+    for (index, _) in numbered(history) {
+        check_poll_has_no_gaps(history, index, &logs, settings)?;
     }
     // Maelstrom never looks at the offsets that a node lists.
     if settings.is_external {
         Ok(())
     } else {
-        committed(history, &logs, settings)
+        check_committed_offsets(history, &logs, settings)
     }
 }
 
 /// For each log and offset, its message and the first request that reported it.
-fn assemble(history: &History, settings: &Settings) -> Result<Index, Box<Finding>> {
+fn index_logs(history: &History, settings: &Settings) -> Result<Index, Box<Finding>> {
     let mut sends = Index::new();
     let mut logs = Index::new();
     let mut offsets = Index::new();
-    for (place, request) in numbered(history) {
+    for (index, request) in numbered(history) {
         if let (Some(key), Some(message)) = (request.body.get("key"), request.body.number("msg")) {
-            sends.insert((message, hash(key)), (0, place));
+            sends.insert((message, hash(key)), (0, index));
         }
     }
-    for (place, request) in numbered(history) {
+    for (index, request) in numbered(history) {
         for record in records(request) {
             let Record { key, offset, .. } = record;
             let fail = |name, text, other| {
-                let finding = Finding::new(name, text, history, &[other, place]);
+                let finding = Finding::new(name, text, history, &[other, index]);
                 Box::new(finding.accusing(log_words(key), &[record.message]))
             };
-            let sent =
-                int(record.message).and_then(|it| Some((it, sends.get(&(it, hash(key)))?.1)));
+            let sent = int(record.message)
+                .and_then(|number| Some((number, sends.get(&(number, hash(key)))?.1)));
             let Some((message, send)) = sent else {
                 let node = settings.name(request.node);
                 let message = settings.excerpt(record.message);
                 let key = log_words(key);
                 let text = format!("{node} returned {message}, which nobody had sent to {key}");
-                return Err(fail("Invented message", text, place));
+                return Err(fail("Invented message", text, index));
             };
             if history[send].is_rejected() {
                 let node = settings.name(request.node);
                 let text = format!("{node} returned message {message}, whose send was rejected");
                 return Err(fail("Aborted read", text, send));
             }
-            let (other, first) = *logs.entry((hash(key), offset)).or_insert((message, place));
+            let (other, first) = *logs.entry((hash(key), offset)).or_insert((message, index));
             if other != message {
                 let key = log_words(key);
                 let text =
@@ -204,7 +204,7 @@ fn assemble(history: &History, settings: &Settings) -> Result<Index, Box<Finding
             }
             let (other, first) = *offsets
                 .entry((message, hash(key)))
-                .or_insert((offset, place));
+                .or_insert((offset, index));
             if other != offset {
                 let key = log_words(key);
                 let text = format!("message {message} is at offsets {other} and {offset} in {key}");
@@ -215,19 +215,19 @@ fn assemble(history: &History, settings: &Settings) -> Result<Index, Box<Finding
     Ok(logs)
 }
 
-fn ordered_sends(history: &History, settings: &Settings) -> Result<(), Box<Finding>> {
+fn check_send_order(history: &History, settings: &Settings) -> Result<(), Box<Finding>> {
     let mut latest = Index::new();
-    for (place, request) in numbered(history) {
+    for (index, request) in numbered(history) {
         if let (Some(key), Some(offset)) = (request.body.get("key"), request.result("offset"))
             && let Some(offset) = int(offset)
             && let Some((before, earlier)) =
-                latest.insert((request.client.0.into(), hash(key)), (offset, place))
+                latest.insert((request.client.0.into(), hash(key)), (offset, index))
             && offset < before
         {
             let client = settings.name(request.client);
             let key = log_words(key);
             let text = format!("{client}'s sends to {key} got offset {before} and then {offset}");
-            let finding = Finding::new("Out of order", text, history, &[earlier, place]);
+            let finding = Finding::new("Out of order", text, history, &[earlier, index]);
             return Err(Box::new(finding));
         }
     }
@@ -241,20 +241,20 @@ pub fn offset_of(offsets: Option<&Datum>, key: &Datum) -> Option<i64> {
 
 /// Checks that a poll skips no message. Offsets may be sparse, so a missing offset counts as a gap
 /// only if another request shows a message there.
-fn contiguous(
+fn check_poll_has_no_gaps(
     history: &History,
-    place: usize,
+    index: usize,
     logs: &Index,
     settings: &Settings,
 ) -> Result<(), Box<Finding>> {
-    let poll = &history[place];
+    let poll = &history[index];
     for (key, pairs) in entries(poll.result("msgs")) {
         let from = offset_of(poll.body.get("offsets"), key).unwrap_or(0);
-        let fail = |name, what: String, other, messages: &[&dyn Display]| {
+        let fail = |name, problem: String, other, messages: &[&dyn Display]| {
             let node = settings.name(poll.node);
             let key = log_words(key);
-            let text = format!("{node}'s poll of {key} from offset {from} {what}");
-            let finding = Finding::new(name, text, history, &[other, place]);
+            let text = format!("{node}'s poll of {key} from offset {from} {problem}");
+            let finding = Finding::new(name, text, history, &[other, index]);
             Err(Box::new(finding.accusing(key, messages)))
         };
         let pairs = items(Some(pairs)).iter().map(|pair| items(Some(pair)));
@@ -266,13 +266,13 @@ fn contiguous(
                     return fail(
                         "Out of order",
                         format!("began at {offset}"),
-                        place,
+                        index,
                         &[message],
                     );
                 }
                 Some((before, earlier)) if offset <= before => {
-                    let what = format!("returned offset {offset} after {before}");
-                    return fail("Out of order", what, place, &[earlier, message]);
+                    let problem = format!("returned offset {offset} after {before}");
+                    return fail("Out of order", problem, index, &[earlier, message]);
                 }
                 _ => {}
             }
@@ -285,8 +285,13 @@ fn contiguous(
         let mut previous = &Datum::None;
         for ((offset, next), ((_, skipped), (message, source))) in returned.zip(known) {
             if *skipped != offset {
-                let what = format!("skipped message {message} at offset {skipped}");
-                return fail("Skipped message", what, *source, &[previous, message, next]);
+                let problem = format!("skipped message {message} at offset {skipped}");
+                return fail(
+                    "Skipped message",
+                    problem,
+                    *source,
+                    &[previous, message, next],
+                );
             }
             previous = next;
         }
@@ -296,8 +301,12 @@ fn contiguous(
 
 /// Checks the committed offsets that nodes list. A consumer that resumed beyond what was processed
 /// would miss messages. Maelstrom lets it resume just after the committed offset.
-fn committed(history: &History, logs: &Index, settings: &Settings) -> Result<(), Box<Finding>> {
-    for (place, list) in numbered(history) {
+fn check_committed_offsets(
+    history: &History,
+    logs: &Index,
+    settings: &Settings,
+) -> Result<(), Box<Finding>> {
+    for (index, list) in numbered(history) {
         for (key, offset) in entries(list.result("offsets")) {
             let offset = int(offset).unwrap_or(0);
             let sent = history.partition_point(|request| Some(request.start) <= list.end);
@@ -314,7 +323,7 @@ fn committed(history: &History, logs: &Index, settings: &Settings) -> Result<(),
                 let key = log_words(key);
                 let text =
                     format!("{node} listed offset {offset} for {key}, which nobody had reached");
-                let finding = Finding::new("Invented commit", text, history, &[place]);
+                let finding = Finding::new("Invented commit", text, history, &[index]);
                 return Err(Box::new(finding.accusing(key, &[])));
             }
         }
@@ -325,18 +334,18 @@ fn committed(history: &History, logs: &Index, settings: &Settings) -> Result<(),
 /// An acknowledged message that a node's final polls never return.
 pub fn unseen(history: &History, settings: &Settings) -> Option<Finding> {
     settings.servers().find_map(|node| {
-        let is_its = |(_, poll): &(usize, &Request)| poll.is_final && poll.node == node;
-        let first = numbered(history).find(is_its)?;
-        let last = numbered(history).rfind(is_its)?;
+        let is_final_poll = |(_, poll): &(usize, &Request)| poll.is_final && poll.node == node;
+        let first = numbered(history).find(is_final_poll)?;
+        let last = numbered(history).rfind(is_final_poll)?;
         let mut seen = Index::new();
-        for (place, poll) in final_reads(history).filter(is_its) {
+        for (index, poll) in final_reads(history).filter(is_final_poll) {
             for record in records(poll) {
                 if let Some(message) = int(record.message) {
-                    seen.insert((message, hash(record.key)), (0, place));
+                    seen.insert((message, hash(record.key)), (0, index));
                 }
             }
         }
-        numbered(history).find_map(|(place, send)| {
+        numbered(history).find_map(|(index, send)| {
             let message = send.body.number("msg")?;
             let offset = send.result("offset")?;
             let key = send.body.get("key")?;
@@ -348,7 +357,7 @@ pub fn unseen(history: &History, settings: &Settings) -> Option<Finding> {
                     settings.name(send.node),
                     settings.name(node)
                 );
-                Finding::new("Lost write", text, history, &[place, first.0])
+                Finding::new("Lost write", text, history, &[index, first.0])
                     .accusing(log_words(key), &[&message])
             })
         })

@@ -104,23 +104,23 @@ pub fn never_succeeded(history: &History, kind: &str) -> Option<Finding> {
         return None;
     }
     let malformed = of_kind().find(|(_, request)| matches!(request.outcome, Outcome::Invalid(..)));
-    let (place, _) = malformed.or_else(|| of_kind().find(|(_, request)| !request.is_ok()))?;
+    let (index, _) = malformed.or_else(|| of_kind().find(|(_, request)| !request.is_ok()))?;
     let text = format!("no {kind} request succeeded");
-    Some(Finding::new("Unavailable", text, history, &[place]))
+    Some(Finding::new("Unavailable", text, history, &[index]))
 }
 
 /// Checks the operations that the kernel has recorded, which are in the history's order.
 pub fn check_recorded(history: &History, settings: &Settings, kernel: &Kernel) -> Safety {
     let operations = kernel.operations().iter();
     let operations: Vec<Operation> = operations.map(|operation| (**operation).clone()).collect();
-    check(&operations, &|place| place, history, settings)
+    check(&operations, &|index| index, history, settings)
 }
 
-/// Checks linearizability. `place_of` maps an operation's index to its request's index in the
+/// Checks linearizability. `index_of` maps an operation's index to its request's index in the
 /// history.
 pub fn check(
     operations: &[Operation],
-    place_of: &dyn Fn(usize) -> usize,
+    index_of: &dyn Fn(usize) -> usize,
     history: &History,
     settings: &Settings,
 ) -> Safety {
@@ -128,23 +128,23 @@ pub fn check(
         Verdict::Linearizable => Safety::Kept,
         Verdict::Undecided => Safety::Undecided,
         Verdict::NotLinearizable { operation, .. } => {
-            let place = place_of(operation);
-            let client = settings.name(history[place].client);
-            let key = settings.key_name(history[place].body.number("key").unwrap_or(0));
+            let index = index_of(operation);
+            let client = settings.name(history[index].client);
+            let key = settings.key_name(history[index].body.number("key").unwrap_or(0));
             let text = explain(&client, &key, &operations[operation], operations);
-            Safety::Violated(Finding::new("Not linearizable", text, history, &[place]))
+            Safety::Violated(Finding::new("Not linearizable", text, history, &[index]))
         }
     }
 }
 
 /// Describes, as a clause, the first operation of `history` that no order explains.
 fn explain(client: &str, key: &str, operation: &Operation, history: &[Operation]) -> String {
-    let holding = |value: &Value| match value {
+    let describe_value = |value: &Value| match value {
         Some(value) => format!("{key} = {value}"),
         None => format!("{key} empty"),
     };
     // The client observed either that the key held a value, or that it did not.
-    let (verb, value, held) = match &operation.action {
+    let (verb, value, was_observed) = match &operation.action {
         Action::Read {
             result: value @ Some(_),
         } => (" read", value, true),
@@ -159,25 +159,25 @@ fn explain(client: &str, key: &str, operation: &Operation, history: &[Operation]
             return format!("no order explains {client}'s write to {key}");
         }
     };
-    let contradicts = |other: &&Value| (*other == value) != held;
+    let contradicts = |other: &&Value| (*other == value) != was_observed;
     let latest =
         |value_of: ValueOf| latest_before(operation, history, value_of).filter(contradicts);
-    let evidence = match (latest(written), latest(found)) {
+    let evidence = match (latest(value_written), latest(value_read)) {
         (Some(value), _) => format!(
             " after the write of {} had been acknowledged",
-            holding(value)
+            describe_value(value)
         ),
-        (_, Some(value)) => format!(" after an earlier read had found {}", holding(value)),
+        (_, Some(value)) => format!(" after an earlier read had found {}", describe_value(value)),
         _ => ", which no order of the requests explains".into(),
     };
-    let seen = holding(value);
+    let seen = describe_value(value);
     format!("{client}{verb} {seen}{evidence}")
 }
 
 /// Picks a value out of one kind of action.
 type ValueOf = fn(&Action) -> Option<&Value>;
 
-fn written(action: &Action) -> Option<&Value> {
+fn value_written(action: &Action) -> Option<&Value> {
     match action {
         Action::Write { value }
         | Action::Cas {
@@ -189,7 +189,7 @@ fn written(action: &Action) -> Option<&Value> {
     }
 }
 
-fn found(action: &Action) -> Option<&Value> {
+fn value_read(action: &Action) -> Option<&Value> {
     match action {
         Action::Read { result } => Some(result),
         _ => None,

@@ -1,4 +1,5 @@
-//! `g-set` and `broadcast`: reads hold only what was added, and in the end all of it.
+//! `g-set` and `broadcast`: a read returns only values that were added, and a final read returns
+//! all of them.
 
 use faultline_runtime::code::Datum;
 use faultline_sim::{Span, Time};
@@ -48,8 +49,8 @@ impl Offered {
         self.0.entry((value, 0)).or_insert(first);
     }
 
-    pub fn check(&self, history: &History, place: usize, settings: &Settings) -> Option<Finding> {
-        let read = &history[place];
+    pub fn check(&self, history: &History, index: usize, settings: &Settings) -> Option<Finding> {
+        let read = &history[index];
         let end = read.end?.as_nanos() as i64;
         let was_sent = |value| self.0.get(&(value, 0)).is_some_and(|(at, _)| *at <= end);
         let mut values = items(read.result(elements(settings.workload).name)).iter();
@@ -58,26 +59,26 @@ impl Offered {
             let addition = added(settings.workload, &request.body).map(Datum::Int);
             request.is_rejected() && addition.as_ref() == Some(value)
         });
-        let why = if was_rejected {
+        let reason = if was_rejected {
             "whose addition was rejected"
         } else {
             "which no client had added"
         };
         let node = settings.name(read.node);
-        let text = format!("{node} returned {}, {why}", settings.excerpt(value));
+        let text = format!("{node} returned {}, {reason}", settings.excerpt(value));
         Some(Finding {
             figure: int(value).unwrap_or(0),
             accused: Accused {
                 keys: Vec::new(),
                 values: vec![value.to_string()],
             },
-            ..Finding::new("Invented value", text, history, &[place])
+            ..Finding::new("Invented value", text, history, &[index])
         })
     }
 }
 
 /// The values of a successful read, in ascending order.
-fn held(read: &Request, workload: Workload) -> Vec<i64> {
+fn values_read(read: &Request, workload: Workload) -> Vec<i64> {
     let values = items(read.result(elements(workload).name));
     let mut values: Vec<i64> = values.iter().filter_map(int).collect();
     values.sort();
@@ -88,15 +89,15 @@ fn held(read: &Request, workload: Workload) -> Vec<i64> {
 fn early_reads(history: &History, workload: Workload) -> Index {
     let nanos = |end: Option<Time>| end.map_or(i64::MAX, |end| end.as_nanos() as i64);
     let mut known = Index::new();
-    for (place, request) in numbered(history) {
+    for (index, request) in numbered(history) {
         if let Some(value) = added(workload, &request.body) {
             let acknowledged = request.end.filter(|_| request.is_ok());
-            known.insert((value, 0), (nanos(acknowledged), place));
+            known.insert((value, 0), (nanos(acknowledged), index));
         }
     }
     let mut reads = Index::new();
-    for (place, read) in numbered(history) {
-        let first = (nanos(read.end), place);
+    for (index, read) in numbered(history) {
+        let first = (nanos(read.end), index);
         let values = items(read.result(elements(workload).name));
         for value in values.iter().filter_map(int) {
             if let Some(earliest) = known.get_mut(&(value, 0)).filter(|at| first.0 < at.0) {
@@ -131,16 +132,20 @@ pub fn missing(history: &History, settings: &Settings) -> Option<Finding> {
 /// if it did.
 type Obligation<'a> = &'a dyn Fn(i64, &Request, &Request) -> Option<String>;
 
-fn first_missing(history: &History, settings: &Settings, why: Obligation) -> Option<Finding> {
-    final_reads(history).find_map(|(place, read)| {
-        let held = held(read, settings.workload);
+fn first_missing(
+    history: &History,
+    settings: &Settings,
+    obligation: Obligation,
+) -> Option<Finding> {
+    final_reads(history).find_map(|(index, read)| {
+        let values = values_read(read, settings.workload);
         numbered(history).find_map(|(add, request)| {
             let value = added(settings.workload, &request.body)?;
-            held.binary_search(&value).err()?;
-            let why = why(value, request, read)?;
+            values.binary_search(&value).err()?;
+            let reason = obligation(value, request, read)?;
             let node = settings.name(read.node);
-            let text = format!("{why}, but {node} lacks it at the end");
-            Some(Finding::new("Missing value", text, history, &[add, place]))
+            let text = format!("{reason}, but {node} lacks it at the end");
+            Some(Finding::new("Missing value", text, history, &[add, index]))
         })
     })
 }
@@ -173,8 +178,8 @@ pub fn stability(history: &History, settings: &Settings, transit: Span) -> (Vec<
         .rev()
         .filter(|request| request.body.kind() == "read")
     {
-        let held = held(read, workload);
-        let is_missed = |(value, _): &mut (i64, Time)| held.binary_search(value).is_err();
+        let values = values_read(read, workload);
+        let is_missed = |(value, _): &mut (i64, Time)| values.binary_search(value).is_err();
         for (value, known) in open.extract_if(.., is_missed) {
             if read.is_final {
                 lost.push(value)

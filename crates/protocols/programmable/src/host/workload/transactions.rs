@@ -68,26 +68,28 @@ pub fn request(
 /// Checks that a response repeats its request's operations, with the reads filled in.
 pub fn validate(request: &Body, response: &Body, settings: &Settings) -> Result<(), String> {
     let sent = items(request.get("txn"));
-    let done = items(response.get("txn"));
-    if sent.len() != done.len() {
+    let returned = items(response.get("txn"));
+    if sent.len() != returned.len() {
         let sent = sent.len();
-        let done = done.len();
-        return Err(format!("txn must list all {sent} operations, not {done}"));
+        let returned = returned.len();
+        return Err(format!(
+            "txn must list all {sent} operations, not {returned}"
+        ));
     }
     let is_lists = settings.workload == Workload::TxnListAppend;
-    for (sent, done) in sent.iter().zip(done) {
-        let is_complete = match (items(Some(sent)), items(Some(done))) {
+    for (sent, returned) in sent.iter().zip(returned) {
+        let is_complete = match (items(Some(sent)), items(Some(returned))) {
             (sent @ [.., Datum::None], [function, key, value]) => {
                 (function, key) == (&sent[0], &sent[1])
                     && (*value == Datum::None || matches!(value, Datum::List(_)) == is_lists)
             }
-            _ => sent == done,
+            _ => sent == returned,
         };
         if !is_complete {
-            let [sent, done] = [sent, done].map(|datum| settings.excerpt(datum));
+            let [sent, returned] = [sent, returned].map(|datum| settings.excerpt(datum));
             let result = if is_lists { "list" } else { "value" };
             return Err(format!(
-                "{sent} came back as {done}, but a node may only fill in the {result} of a read"
+                "{sent} came back as {returned}, but a node may only fill in the {result} of a read"
             ));
         }
     }
@@ -126,30 +128,30 @@ pub fn export(history: &History) -> Vec<Transaction> {
     let requests = history
         .iter()
         .filter(|request| request.body.kind() == "txn");
-    let whole = |request: &Request| {
+    let to_transaction = |request: &Request| {
         transaction(
             request,
             request
                 .operations()
-                .map(|it| operation(request, it))
+                .map(|step| operation(request, step))
                 .collect(),
         )
     };
-    requests.map(|request| whole(request)).collect()
+    requests.map(|request| to_transaction(request)).collect()
 }
 
 /// For each transaction, whether it was aborted and none of its writes was read. Such transactions
 /// take part in no anomaly, and an outage can add thousands of them to a group.
-fn traceless(history: &History) -> Vec<bool> {
-    let mut is_traceless: Vec<bool> = history
+fn unobserved_aborts(history: &History) -> Vec<bool> {
+    let mut is_unobserved: Vec<bool> = history
         .iter()
         .map(|request| request.is_rejected())
         .collect();
     let mut writes = Index::new();
-    for (place, request) in numbered(history).filter(|(_, request)| request.is_rejected()) {
+    for (index, request) in numbered(history).filter(|(_, request)| request.is_rejected()) {
         for (_, key, value) in request.operations() {
             if let Some(value) = int(value) {
-                writes.insert((key, value), (0, place));
+                writes.insert((key, value), (0, index));
             }
         }
     }
@@ -157,12 +159,12 @@ fn traceless(history: &History) -> Vec<bool> {
         for (_, key, read) in request.operations() {
             for value in items(Some(read)).iter().chain([read]).filter_map(int) {
                 if let Some((_, writer)) = writes.get(&(key, value)) {
-                    is_traceless[*writer] = false;
+                    is_unobserved[*writer] = false;
                 }
             }
         }
     }
-    is_traceless
+    is_unobserved
 }
 
 /// The transactions on each group of keys, with their indices in the history. Only a final read
@@ -170,11 +172,11 @@ fn traceless(history: &History) -> Vec<bool> {
 fn groups(history: &History, settings: &Settings) -> Vec<(Vec<usize>, Vec<Transaction>)> {
     let mut groups: Vec<(Vec<usize>, Vec<Transaction>)> = Vec::new();
     let is_skipped = if settings.is_external {
-        traceless(history)
+        unobserved_aborts(history)
     } else {
         vec![false; history.len()]
     };
-    for (place, request) in numbered(history).filter(|(place, _)| !is_skipped[*place]) {
+    for (index, request) in numbered(history).filter(|(index, _)| !is_skipped[*index]) {
         for mut step in request.operations() {
             // Treat 0 as a missing value: no client writes 0, and a Go map returns it for a missing
             // key.
@@ -184,8 +186,8 @@ fn groups(history: &History, settings: &Settings) -> Vec<(Vec<usize>, Vec<Transa
             let group = (step.1 - 1) as usize / settings.keys as usize;
             groups.resize_with(groups.len().max(group + 1), Default::default);
             let (places, transactions) = &mut groups[group];
-            if places.last() != Some(&place) {
-                places.push(place);
+            if places.last() != Some(&index) {
+                places.push(index);
                 transactions.push(transaction(request, Vec::new()));
             }
             transactions[places.len() - 1]
@@ -384,7 +386,7 @@ fn dirty_write(transactions: &[Transaction], may_diverge: bool) -> Result<(), An
         Vec::new()
     };
     for (reader, transaction) in transactions.iter().enumerate() {
-        for (place, Operation { key, action }) in transaction.operations.iter().enumerate() {
+        for (index, Operation { key, action }) in transaction.operations.iter().enumerate() {
             let Action::Read(Some(found)) = action else {
                 continue;
             };
@@ -397,8 +399,8 @@ fn dirty_write(transactions: &[Transaction], may_diverge: bool) -> Result<(), An
                 if found[..at].contains(value) {
                     return Err(fault(ReadFault::Torn));
                 }
-                let by = writer(transactions, key, value);
-                order.push(by.ok_or_else(|| fault(ReadFault::Unwritten))?);
+                let writer_index = writer(transactions, key, value);
+                order.push(writer_index.ok_or_else(|| fault(ReadFault::Unwritten))?);
             }
             let conflicts =
                 |known: &(&str, &[String])| known.0 == key && !known.1.starts_with(found);
@@ -408,17 +410,19 @@ fn dirty_write(transactions: &[Transaction], may_diverge: bool) -> Result<(), An
             let writes = |operation: &Operation| {
                 operation.key == *key && !matches!(operation.action, Action::Read(_))
             };
-            if transaction.operations[place..].iter().any(writes) {
+            if transaction.operations[index..].iter().any(writes) {
                 order.push(reader);
             }
-            order.retain(|by| transactions[*by].outcome != Outcome::Aborted);
+            order.retain(|writer_index| transactions[*writer_index].outcome != Outcome::Aborted);
             for pair in order.windows(2).filter(|pair| pair[0] != pair[1]) {
                 if !edges[pair[0]].contains(&(pair[1], key)) {
                     edges[pair[0]].push((pair[1], key));
                 }
             }
             let is_append = |operation: &Operation| matches!(operation.action, Action::Append(_));
-            let first = order.first().map(|by| &transactions[*by].operations);
+            let first = order
+                .first()
+                .map(|writer_index| &transactions[*writer_index].operations);
             if first.is_some_and(|operations| operations.iter().any(is_append)) {
                 match longest.iter_mut().find(|known| known.0 == key) {
                     None => longest.push((key, found)),
@@ -429,8 +433,8 @@ fn dirty_write(transactions: &[Transaction], may_diverge: bool) -> Result<(), An
             }
         }
     }
-    let mut is_clear = vec![false; edges.len()];
-    (0..edges.len()).try_for_each(|from| visit(from, &edges, &mut Vec::new(), &mut is_clear))
+    let mut is_acyclic = vec![false; edges.len()];
+    (0..edges.len()).try_for_each(|from| visit(from, &edges, &mut Vec::new(), &mut is_acyclic))
 }
 
 fn longest_reads(transactions: &[Transaction]) -> Vec<(&str, &[String])> {
@@ -455,9 +459,9 @@ fn visit(
     first: usize,
     edges: &[Vec<(usize, &str)>],
     path: &mut Vec<Dependency>,
-    is_clear: &mut [bool],
+    is_acyclic: &mut [bool],
 ) -> Result<(), Anomaly> {
-    if is_clear[first] {
+    if is_acyclic[first] {
         return Ok(());
     }
     if let Some(start) = path.iter().position(|step| step.first == first) {
@@ -469,10 +473,10 @@ fn visit(
             kind: DependencyKind::WriteWrite,
             key: Some((*key).into()),
         });
-        visit(*next, edges, path, is_clear)?;
+        visit(*next, edges, path, is_acyclic)?;
         path.pop();
     }
-    is_clear[first] = true;
+    is_acyclic[first] = true;
     Ok(())
 }
 
@@ -480,10 +484,10 @@ fn visit(
 pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
     let (first, read) = final_reads(history).next()?;
     let node = settings.name(read.node);
-    let held: Vec<_> = read.operations().map(|(.., value)| value).collect();
+    let final_values: Vec<_> = read.operations().map(|(.., value)| value).collect();
     let is_empty = |value: &Datum| matches!(value, Datum::None) || *value == Datum::List(vec![]);
-    for (place, other) in final_reads(history) {
-        for ((_, key, theirs), ours) in other.operations().zip(&held) {
+    for (index, other) in final_reads(history) {
+        for ((_, key, theirs), ours) in other.operations().zip(&final_values) {
             if theirs != *ours && !(is_empty(theirs) && is_empty(ours)) {
                 let accused = first_difference(key, ours, theirs);
                 let [ours, theirs] = [*ours, theirs].map(|value| match value {
@@ -493,25 +497,25 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
                 let other = settings.name(other.node);
                 let text =
                     format!("{node} ends with k{key}={ours} and {other} with k{key}={theirs}");
-                let finding = Finding::new("Divergence", text, history, &[first, place]);
+                let finding = Finding::new("Divergence", text, history, &[first, index]);
                 return Some(Finding { accused, ..finding });
             }
         }
     }
     let mut acknowledged =
         numbered(history).filter(|(_, request)| request.is_ok() && request.end <= Some(read.start));
-    acknowledged.find_map(|(place, request)| {
+    acknowledged.find_map(|(index, request)| {
         let (_, key, value) = request.operations().find(|(function, key, value)| {
-            let held = held.get(*key as usize - 1).copied();
+            let final_values = final_values.get(*key as usize - 1).copied();
             match *function {
-                "w" => held == Some(&Datum::None),
-                "append" => !items(held).contains(value),
+                "w" => final_values == Some(&Datum::None),
+                "append" => !items(final_values).contains(value),
                 _ => false,
             }
         })?;
-        let name = transaction_name(place);
+        let name = transaction_name(index);
         let text = format!("{name}'s acknowledged write of {value} to k{key} is gone at the end");
-        let finding = Finding::new("Lost write", text, history, &[place, first]);
+        let finding = Finding::new("Lost write", text, history, &[index, first]);
         Some(finding.accusing(format!("k{key}"), &[value]))
     })
 }

@@ -23,17 +23,17 @@ impl Ids {
     pub fn check(
         &mut self,
         history: &History,
-        place: usize,
+        index: usize,
         settings: &Settings,
     ) -> Option<Finding> {
-        let id = history[place].result("id")?;
+        let id = history[index].result("id")?;
         let key = (hash(id), 0);
-        let (count, first) = self.0.get(&key).copied().unwrap_or((0, place));
+        let (count, first) = self.0.get(&key).copied().unwrap_or((0, index));
         self.0.insert(key, (count + 1, first));
         (count > 0).then(|| {
-            let node = settings.name(history[place].node);
+            let node = settings.name(history[index].node);
             let text = format!("{node} returned {} again", settings.excerpt(id));
-            Finding::new("Duplicate ID", text, history, &[first, place])
+            Finding::new("Duplicate ID", text, history, &[first, index])
         })
     }
 

@@ -24,7 +24,7 @@ impl Readout {
         let area = plot.area();
         let end = plot.place(self.at);
         let small = pen.small(self.tone);
-        let (words, suffix, style) = if self.is_large {
+        let (text, suffix, style) = if self.is_large {
             let factor = (area.height / pen.unit * 0.45).min(2.3);
             (
                 self.value.clone(),
@@ -34,7 +34,7 @@ impl Readout {
         } else {
             (format!("{}: {}", self.label, self.value), "", small.bold())
         };
-        let (width, height) = (style.width(&words) + small.width(suffix), style.size * 1.15);
+        let (width, height) = (style.width(&text) + small.width(suffix), style.size * 1.15);
         let rows = if !self.is_large {
             [0.0, -1.0, 1.0]
         } else if end.y - height < area.y {
@@ -43,26 +43,26 @@ impl Readout {
             [-0.65, 0.65, -1.5]
         };
         let right = end.x - pen.unit * 0.5;
-        let places = [0.0, 0.25, 0.5, 1.0, -0.5].map(|back| {
+        let candidates = [0.0, 0.25, 0.5, 1.0, -0.5].map(|leftward_shift| {
             rows.map(|row| {
                 let middle = Point::new(
-                    right - width / 2.0 - back * area.width,
+                    right - width / 2.0 - leftward_shift * area.width,
                     end.y + row * height,
                 );
                 Rect::around(middle, width / 2.0 + 2.0, height / 2.0).kept_within(area)
             })
         });
-        let mut places = places.as_flattened().iter();
-        match places.find(|rect| width < area.width && pen.is_free(**rect)) {
+        let mut candidates = candidates.as_flattened().iter();
+        match candidates.find(|rect| width < area.width && pen.is_free(**rect)) {
             Some(rect) => {
-                pen.haloed_text(&words, rect.at(0.0, 0.5), style);
+                pen.haloed_text(&text, rect.at(0.0, 0.5), style);
                 let baseline = rect
                     .at(1.0, 0.5)
                     .moved(0.0, (style.size - small.size) * 0.35);
                 pen.haloed_text(suffix.trim(), baseline, small.right());
             }
             None if self.is_large => {}
-            None => pen.list.omit(&words),
+            None => pen.list.omit(&text),
         }
     }
 }

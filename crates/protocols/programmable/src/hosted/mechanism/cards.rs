@@ -1,4 +1,5 @@
-//! The layout for a stage with room: each node's card stands on its outer side.
+//! The layout for a wide stage: each node's card, which shows its state, stands beside the node,
+//! facing away from the cluster.
 
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{Pen, Side};
@@ -15,7 +16,7 @@ const GAP: f32 = 0.3;
 /// A card's preferred and maximum widths, then the cluster's minimum, preferred and maximum widths.
 const CARD_PREFERRED: f32 = 12.0;
 const CARD_MAX: f32 = 17.0;
-const CLUSTER: (f32, f32, f32) = (17.0, 24.0, 38.0);
+const CLUSTER_WIDTHS: (f32, f32, f32) = (17.0, 24.0, 38.0);
 
 /// A card's first line: a name and a role. Only a client's name is included, because its shape has
 /// no room for it.
@@ -42,11 +43,16 @@ fn gutter(card: &Card, pen: &Pen) -> f32 {
     labels.fold(0.0, f32::max) + pen.unit * 0.5
 }
 
-/// The width that a card needs, where `of` measures a row's items.
-fn needs(card: &Card, [name, role]: &[Label; 2], of: fn(&[Item], &Pen) -> f32, pen: &Pen) -> f32 {
+/// The width that a card needs, where `measure` measures a row's items.
+fn needed_width(
+    card: &Card,
+    [name, role]: &[Label; 2],
+    measure: fn(&[Item], &Pen) -> f32,
+    pen: &Pen,
+) -> f32 {
     let bold = pen.small(Tone::Ink).bold();
     let title = bold.width(name) + pen.unit * 0.5 + bold.width(role);
-    let rows = card.rows.iter().map(|row| of(&row.items, pen));
+    let rows = card.rows.iter().map(|row| measure(&row.items, pen));
     let rows = gutter(card, pen) + rows.fold(0.0, f32::max);
     title.max(rows) + 2.0 * PADDING.0 * pen.unit
 }
@@ -54,20 +60,20 @@ fn needs(card: &Card, [name, role]: &[Label; 2], of: fn(&[Item], &Pen) -> f32, p
 /// The width that all cards share; none if there is too little room. For a given stage it takes one
 /// of only two values, so that the nodes rarely move.
 fn width(cards: &[Card], titles: &[[Label; 2]], pen: &Pen) -> Option<f32> {
-    let most = |of| {
-        let both = cards.iter().zip(titles);
-        both.fold(0.0, |most, (card, title)| {
-            needs(card, title, of, pen).max(most)
+    let widest = |measure| {
+        let pairs = cards.iter().zip(titles);
+        pairs.fold(0.0, |max, (card, title)| {
+            needed_width(card, title, measure, pen).max(max)
         })
     };
-    let leaving =
+    let width_beside =
         |cluster: f32| ((pen.area.width / pen.unit - cluster) / 2.0).min(CARD_MAX) * pen.unit;
-    let narrow = leaving(CLUSTER.1).min(CARD_PREFERRED * pen.unit);
-    let wide = leaving(CLUSTER.0);
-    if most(items::width) <= narrow {
+    let narrow = width_beside(CLUSTER_WIDTHS.1).min(CARD_PREFERRED * pen.unit);
+    let wide = width_beside(CLUSTER_WIDTHS.0);
+    if widest(items::width) <= narrow {
         Some(narrow)
     } else {
-        Some(wide).filter(|wide| most(items::least_width) <= *wide)
+        Some(wide).filter(|wide| widest(items::least_width) <= *wide)
     }
 }
 
@@ -79,19 +85,21 @@ pub fn paint(stage: &Stage, cards: &[Card], cluster: &Topology, pen: &mut Pen) -
     let Some(width) = width(cards, &titles, pen).filter(|_| has_rows) else {
         return false;
     };
-    let both = cards.iter().zip(&titles);
-    let heights: Vec<_> = both.map(|(card, title)| height(card, title, pen)).collect();
+    let pairs = cards.iter().zip(&titles);
+    let heights: Vec<_> = pairs
+        .map(|(card, title)| height(card, title, pen))
+        .collect();
     let Some((middle, centres, rects)) = arrange(stage, width, &heights, pen) else {
         return false;
     };
-    let mut bare = cluster.clone();
-    for (node, [name, _]) in bare.nodes.iter_mut().zip(&titles) {
+    let mut unlabelled = cluster.clone();
+    for (node, [name, _]) in unlabelled.nodes.iter_mut().zip(&titles) {
         node.role = Label::default();
         if !name.is_empty() {
             node.label = Label::default();
         }
     }
-    let mut layout = stage.layout(&bare, pen, pen.area, &centres);
+    let mut layout = stage.layout(&unlabelled, pen, pen.area, &centres);
     layout.area = middle;
     for spot in &mut layout.spots {
         // The card is on the outer side, so "Crashed" goes elsewhere.
@@ -100,7 +108,7 @@ pub fn paint(stage: &Stage, cards: &[Card], cluster: &Topology, pen: &mut Pen) -
             _ => Side::Below,
         };
     }
-    layout.paint(&bare, pen);
+    layout.paint(&unlabelled, pen);
     for (index, rect) in rects
         .iter()
         .enumerate()
@@ -121,9 +129,9 @@ fn arrange(
 ) -> Option<(Rect, Vec<Point>, Vec<Rect>)> {
     let unit = pen.unit;
     let reach = radius(pen.area, pen) * 1.3 + pen.unit * GAP;
-    let half = (pen.area.width / 2.0).min(width + CLUSTER.2 / 2.0 * unit);
-    let whole = Rect::around(pen.area.center(), half, pen.area.height / 2.0);
-    let middle = whole.inset(width, 0.0);
+    let half = (pen.area.width / 2.0).min(width + CLUSTER_WIDTHS.2 / 2.0 * unit);
+    let bounds = Rect::around(pen.area.center(), half, pen.area.height / 2.0);
+    let middle = bounds.inset(width, 0.0);
     let inner = middle.inset(reach, reach);
     let mut centres = Vec::new();
     let mut rects = Vec::new();
@@ -144,22 +152,23 @@ fn arrange(
             }
         };
         centres.push(centre);
-        rects
-            .push(Rect::around(centre.moved(dx, dy), width / 2.0, height / 2.0).kept_within(whole));
+        rects.push(
+            Rect::around(centre.moved(dx, dy), width / 2.0, height / 2.0).kept_within(bounds),
+        );
     }
-    for wanted in [Side::Left, Side::Right] {
+    for column_side in [Side::Left, Side::Right] {
         let mut column: Vec<_> = (0..rects.len())
-            .filter(|index| side(stage.nodes[*index].place) == wanted && heights[*index] > 0.0)
+            .filter(|index| side(stage.nodes[*index].place) == column_side && heights[*index] > 0.0)
             .collect();
         column.sort_by_key(|index| (centres[*index].y * 16.0) as i32);
-        spread(&mut rects, &column, whole, unit * GAP);
+        spread(&mut rects, &column, bounds, unit * GAP);
     }
     let is_clear = |(index, rect): (usize, &Rect)| {
         let rect = rect.inset(0.5, 0.5);
         let node = |centre: &Point| Rect::around(*centre, reach * 0.7, reach * 0.7);
         let mut others = rects[..index].iter().filter(|other| other.height > 0.0);
         heights[index] == 0.0
-            || whole.contains(&rect)
+            || bounds.contains(&rect)
                 && !others.any(|other| other.overlaps(&rect))
                 && !centres.iter().any(|centre| node(centre).overlaps(&rect))
     };
@@ -197,11 +206,11 @@ fn paint_card(card: &Card, [name, role]: &[Label; 2], is_up: bool, rect: Rect, p
         } else {
             Tone::Muted
         };
-        let named = pen.text(name, at, pen.small(Tone::Ink).bold());
+        let name_rect = pen.text(name, at, pen.small(Tone::Ink).bold());
         let indent = if name.is_empty() {
             0.0
         } else {
-            named.width + unit * 0.5
+            name_rect.width + unit * 0.5
         };
         pen.text(role, at.moved(indent, 0.0), pen.small(tone).bold());
         at.y += PITCH * unit;

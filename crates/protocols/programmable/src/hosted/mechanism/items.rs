@@ -13,22 +13,22 @@ use crate::hosted::item::{Form, Item};
 
 /// Lengths in units: the height of a chip and of a tray, the gap between two items, and a bar's
 /// length.
-const CHIP: f32 = 1.25;
+const CHIP_HEIGHT: f32 = 1.25;
 pub const TRAY: f32 = 1.65;
 const GAP: f32 = 0.22;
-const BAR: f32 = 2.2;
+const BAR_LENGTH: f32 = 2.2;
 /// The greatest height of anything but a tile in a board's cell, in units.
-const TALLEST: f32 = 1.9;
+const CELL_HEIGHT_MAX: f32 = 1.9;
 
 /// An item's minimum and preferred widths, without a queue's words.
 pub fn bare_widths(item: &Item, pen: &Pen) -> (f32, f32) {
     let unit = pen.unit;
     let bold = pen.small(Tone::Ink).bold();
-    let words = bold.width(item.words());
+    let text_width = bold.width(item.words());
     match item {
         Item::Chip(..) | Item::Blank => (
-            (words + unit * 0.35).max(unit),
-            (words + unit * 0.6).max(unit * CHIP),
+            (text_width + unit * 0.35).max(unit),
+            (text_width + unit * 0.6).max(unit * CHIP_HEIGHT),
         ),
         Item::Tile(tile) => tile::widths(tile, pen),
         Item::Places(places) => places::widths(places, pen),
@@ -36,14 +36,14 @@ pub fn bare_widths(item: &Item, pen: &Pen) -> (f32, f32) {
             unit * (0.55 * dots.size as f32 + 0.4),
             unit * (0.95 * dots.size as f32 + 0.4),
         ),
-        Item::Coins(..) => (words + unit * 2.4, words + unit * 4.2),
-        Item::Gauge(_) => (words + unit * 3.0, 2.0 * words + unit * 3.0),
+        Item::Coins(..) => (text_width + unit * 2.4, text_width + unit * 4.2),
+        Item::Gauge(_) => (text_width + unit * 3.0, 2.0 * text_width + unit * 3.0),
         // Reserve a minimum width, so that a countdown's changing digits move nothing.
         Item::Bar(..) => {
-            let width = unit * (BAR + GAP) + words.max(bold.width("0.0 s"));
+            let width = unit * (BAR_LENGTH + GAP) + text_width.max(bold.width("0.0 s"));
             (width, width)
         }
-        _ => (words, words),
+        _ => (text_width, text_width),
     }
 }
 
@@ -78,55 +78,54 @@ pub fn least_width(items: &[Item], pen: &Pen) -> f32 {
 
 /// The minimum and preferred widths for [`fill`].
 pub fn cell_widths(items: &[Item], pen: &Pen) -> (f32, f32) {
-    let least = match items {
-        [Item::Bar(words, ..)] => pen.small(Tone::Ink).bold().width(words) + pen.unit * 0.4,
+    let minimum = match items {
+        [Item::Bar(text, ..)] => pen.small(Tone::Ink).bold().width(text) + pen.unit * 0.4,
         _ => least_width(items, pen),
     };
-    (least, width(items, pen))
+    (minimum, width(items, pen))
 }
 
 pub fn height(items: &[Item], pen: &Pen) -> f32 {
     let units = |item: &Item| match item {
         Item::Places(places) if places.form == Form::Stack => {
-            places.size as f32 * (CHIP + GAP) - GAP
+            places.size as f32 * (CHIP_HEIGHT + GAP) - GAP
         }
         Item::Places(places) if places.form == Form::Tray => TRAY,
         Item::Coins(..) => TRAY,
-        _ => CHIP,
+        _ => CHIP_HEIGHT,
     };
-    items.iter().map(units).fold(CHIP, f32::max) * pen.unit
+    items.iter().map(units).fold(CHIP_HEIGHT, f32::max) * pen.unit
 }
 
 /// Draws text, shortened if necessary. Any shortening is reported to the legibility check.
-pub fn fitted_text(words: &str, at: Point, style: TextStyle, room: f32, pen: &mut Pen) {
-    if style.width(words) <= room + 0.5 {
-        pen.text(words, at, style);
+pub fn fitted_text(text: &str, at: Point, style: TextStyle, available: f32, pen: &mut Pen) {
+    if style.width(text) <= available + 0.5 {
+        pen.text(text, at, style);
         return;
     }
-    pen.list.omit(words);
-    let mut shorter = (1..words.chars().count())
-        .rev()
-        .map(|n| shortened(words, n));
-    if let Some(words) = shorter.find(|words| style.width(words) <= room) {
-        pen.text(&words, at, style);
+    pen.list.omit(text);
+    let mut shorter = (1..text.chars().count()).rev().map(|n| shortened(text, n));
+    if let Some(text) = shorter.find(|text| style.width(text) <= available) {
+        pen.text(&text, at, style);
     }
 }
 
 /// Draws items from left to right. If they do not all fit, the first ones are replaced by a count
 /// such as "+3".
-pub fn paint(items: &[Item], mut at: Point, room: f32, pen: &mut Pen) {
+pub fn paint(items: &[Item], mut at: Point, available: f32, pen: &mut Pen) {
     let gap = pen.unit * GAP;
-    let right = at.x + room;
-    let quiet = pen.small(Tone::Muted);
+    let right = at.x + available;
+    let muted = pen.small(Tone::Muted);
     let count = |skipped: usize| match skipped {
         0 => 0.0,
-        _ => quiet.width(&format!("+{skipped}")) + gap,
+        _ => muted.width(&format!("+{skipped}")) + gap,
     };
     let last = items.len().saturating_sub(1);
-    let fits = |skipped: &usize| count(*skipped) + width(&items[*skipped..], pen) <= room + 0.5;
+    let fits =
+        |skipped: &usize| count(*skipped) + width(&items[*skipped..], pen) <= available + 0.5;
     let skipped = (0..last).find(fits).unwrap_or(last);
     if skipped > 0 {
-        pen.text(&format!("+{skipped}"), at, quiet);
+        pen.text(&format!("+{skipped}"), at, muted);
         at.x += count(skipped);
     }
     for item in &items[skipped..] {
@@ -143,11 +142,11 @@ pub fn paint(items: &[Item], mut at: Point, room: f32, pen: &mut Pen) {
 
 /// Draws the items of a board's cell. A lone item stretches, and anything else is centred.
 pub fn fill(items: &[Item], cell: Rect, pen: &mut Pen) {
-    let tallest = (height(items, pen) * 1.3).max(pen.unit * TALLEST);
+    let tallest = (height(items, pen) * 1.3).max(pen.unit * CELL_HEIGHT_MAX);
     let strip = cell.inset(0.0, (cell.height - tallest).max(0.0) / 2.0);
     match items {
         [Item::Tile(tile)] => tile::paint(tile, cell, pen),
-        [Item::Bar(words, tone, share)] => meters::task(words, *tone, *share as f32, strip, pen),
+        [Item::Bar(text, tone, share)] => meters::task(text, *tone, *share as f32, strip, pen),
         [Item::Gauge(gauge)] => meters::gauge(gauge, cell, pen),
         [item @ (Item::Places(_) | Item::Dots(_))] => paint_item(item, strip, pen),
         _ => {
@@ -171,19 +170,19 @@ pub fn paint_bare(item: &Item, rect: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let at = rect.at(0.0, 0.5);
     match item {
-        Item::Chip(words, tone, is_solid) => {
-            let short = shortened(words, (rect.width / unit * 1.3) as usize);
-            if pen.small(*tone).bold().width(words) > rect.width - 3.0 {
-                pen.list.omit(words);
+        Item::Chip(text, tone, is_solid) => {
+            let short = shortened(text, (rect.width / unit * 1.3) as usize);
+            if pen.small(*tone).bold().width(text) > rect.width - 3.0 {
+                pen.list.omit(text);
             }
-            pen.entry(rect, &[words, &short], *tone, *is_solid);
+            pen.entry(rect, &[text, &short], *tone, *is_solid);
         }
-        Item::Bar(words, tone, share) => {
+        Item::Bar(text, tone, share) => {
             let style = pen.small(Tone::Ink).bold();
-            let length = if words.is_empty() {
+            let length = if text.is_empty() {
                 rect.width
             } else {
-                (rect.width - style.width(words) - unit * GAP).clamp(unit, unit * BAR)
+                (rect.width - style.width(text) - unit * GAP).clamp(unit, unit * BAR_LENGTH)
             };
             pen.bar(
                 Rect::new(at.x, at.y - unit * 0.275, length, unit * 0.55),
@@ -191,11 +190,11 @@ pub fn paint_bare(item: &Item, rect: Rect, pen: &mut Pen) {
                 *tone,
             );
             let rest = rect.split_left(length + unit * GAP).1;
-            fitted_text(words, rest.at(0.0, 0.5), style, rest.width, pen);
+            fitted_text(text, rest.at(0.0, 0.5), style, rest.width, pen);
         }
-        Item::Text(words, tone) => {
+        Item::Text(text, tone) => {
             fitted_text(
-                words,
+                text,
                 rect.center(),
                 pen.small(*tone).bold().centered(),
                 rect.width,
@@ -210,7 +209,7 @@ pub fn paint_bare(item: &Item, rect: Rect, pen: &mut Pen) {
         Item::Tile(tile) => tile::paint(tile, rect, pen),
         Item::Places(places) => places::paint(places, rect, pen),
         Item::Dots(dots) => places::dots(dots, rect, pen),
-        Item::Coins(words, tone, count) => meters::coins(words, *tone, *count, rect, pen),
+        Item::Coins(text, tone, count) => meters::coins(text, *tone, *count, rect, pen),
         Item::Gauge(gauge) => meters::gauge(gauge, rect, pen),
         // `Item::at` has already resolved these to other variants.
         Item::Progress(..) | Item::Countdown(..) | Item::Clock => {}

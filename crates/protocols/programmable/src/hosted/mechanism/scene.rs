@@ -1,5 +1,5 @@
-//! The layout for a protocol that draws a picture of its own: nodes with their looks, regions and
-//! links behind them, boards beneath or beside them, and a legend.
+//! The layout for a protocol that draws its own picture: styled nodes, regions and links behind
+//! them, boards (tables, grids and timelines) beneath or beside them, and a legend.
 
 mod actor;
 mod arrange;
@@ -21,20 +21,20 @@ use key::Key;
 
 use crate::hosted::Hosted;
 
-/// Widths in units: the least at which boards can stand beside the nodes or each other, and that
-/// from which they always stand beside the nodes.
-const TWO_COLUMNS: f32 = 30.0;
-const WIDE: f32 = 62.0;
-/// The stage's width and height, in units, beyond which the picture is enlarged. `ENLARGED` is the
+/// Stage widths, in units. From the first, boards can stand beside the nodes or each other. From
+/// the second, they always stand beside the nodes.
+const TWO_COLUMNS_WIDTH_MIN: f32 = 30.0;
+const WIDE_STAGE_WIDTH: f32 = 62.0;
+/// The stage's width and height, in units, beyond which the picture is enlarged. `ENLARGEMENT_MAX` is the
 /// greatest factor.
-const AMPLE: (f32, f32) = (66.0, 21.0);
-const ENLARGED: f32 = 1.22;
+const ENLARGE_ABOVE: (f32, f32) = (66.0, 21.0);
+const ENLARGEMENT_MAX: f32 = 1.22;
 /// The least width of a node in a row of them, in units.
 const NODE_PITCH: f32 = 2.3;
 /// The widest that boards are beside the nodes and beneath them, in units.
 const BOARDS_WIDTH: (f32, f32) = (38.0, 54.0);
-/// The most that boards take of the stage.
-const BOARDS_SHARE: f32 = 0.64;
+/// The largest share of the stage that boards may take.
+const BOARDS_SHARE_MAX: f32 = 0.64;
 const GAP: f32 = 0.4;
 
 /// The blocks that the `@stage` functions have returned.
@@ -97,12 +97,12 @@ impl Picture {
 
     fn paint_cluster(&self, actors: &[Actor], cluster: &Topology, area: Rect, pen: &mut Pen) {
         let plan = arrange::best(actors, cluster, &self.regions, area, pen);
-        let mut bare = cluster.clone();
-        for node in &mut bare.nodes {
+        let mut unlabelled = cluster.clone();
+        for node in &mut unlabelled.nodes {
             node.label = Label::default();
         }
         let centres: Vec<_> = plan.seats.iter().map(|seat| seat.body.center()).collect();
-        let mut layout = ClusterLayout::at(&bare, pen, area, &centres, plan.radius);
+        let mut layout = ClusterLayout::at(&unlabelled, pen, area, &centres, plan.radius);
         for (region, rect) in self.regions.iter().zip(&plan.regions) {
             region.paint(*rect, pen);
         }
@@ -114,7 +114,7 @@ impl Picture {
         for link in &self.links {
             link.paint(&layout, pen);
         }
-        layout.paint_unlabelled(&bare, pen);
+        layout.paint_unlabelled(&unlabelled, pen);
         for (actor, seat) in actors.iter().zip(&plan.seats) {
             actor.paint(seat, pen);
         }
@@ -159,12 +159,12 @@ impl Picture {
 
 /// Uses larger type and shapes on a stage that would otherwise be mostly empty.
 pub fn enlarge(pen: &mut Pen) {
-    let fitting = (pen.area.width / AMPLE.0).min(pen.area.height / AMPLE.1);
-    pen.unit = fitting.clamp(pen.unit, pen.unit * ENLARGED);
+    let fitted_unit = (pen.area.width / ENLARGE_ABOVE.0).min(pen.area.height / ENLARGE_ABOVE.1);
+    pen.unit = fitted_unit.clamp(pen.unit, pen.unit * ENLARGEMENT_MAX);
 }
 
 /// Whether several boards stand side by side in a panel of this width.
-fn are_abreast(boards: &[Board], width: f32, pen: &Pen) -> bool {
+fn fit_side_by_side(boards: &[Board], width: f32, pen: &Pen) -> bool {
     let needed: f32 = boards
         .iter()
         .map(|board| board.widths(pen).0 + pen.unit * GAP)
@@ -174,52 +174,52 @@ fn are_abreast(boards: &[Board], width: f32, pen: &Pen) -> bool {
 
 /// Divides the stage into an area for the nodes and one for the boards.
 fn divide(actors: &[Actor], boards: &[Board], pen: &Pen) -> (Rect, Rect) {
-    let whole = pen.area;
+    let bounds = pen.area;
     let unit = pen.unit;
     if boards.is_empty() {
-        return (whole, whole);
+        return (bounds, bounds);
     }
-    let width = whole.width.min(unit * BOARDS_WIDTH.1);
-    let is_row = are_abreast(boards, width, pen);
-    let mut least = 0.0_f32;
+    let width = bounds.width.min(unit * BOARDS_WIDTH.1);
+    let is_row = fit_side_by_side(boards, width, pen);
+    let mut minimum = 0.0_f32;
     let mut preferred = 0.0_f32;
     let mut narrowest = 0.0_f32;
     for board in boards {
         let heights = board.heights(pen);
-        (least, preferred) = if is_row {
-            (least.max(heights.0), preferred.max(heights.1))
+        (minimum, preferred) = if is_row {
+            (minimum.max(heights.0), preferred.max(heights.1))
         } else {
-            (least + heights.0 + unit * GAP, preferred + heights.1)
+            (minimum + heights.0 + unit * GAP, preferred + heights.1)
         };
         narrowest = narrowest.max(board.widths(pen).0);
     }
-    let spare = whole.height - arrange::comfortable_height(actors, pen);
-    let can_be_beside = whole.width > (unit * TWO_COLUMNS).max(whole.height * 1.45)
-        && narrowest <= whole.width * BOARDS_SHARE;
+    let spare = bounds.height - arrange::comfortable_height(actors, pen);
+    let can_be_beside = bounds.width > (unit * TWO_COLUMNS_WIDTH_MIN).max(bounds.height * 1.45)
+        && narrowest <= bounds.width * BOARDS_SHARE_MAX;
     // A timeline gains more from width than a table does.
     let has_timeline = boards
         .iter()
         .any(|board| matches!(board, Board::Timeline(..)));
-    let share = if has_timeline && whole.width > unit * BOARDS_WIDTH.0 {
+    let share = if has_timeline && bounds.width > unit * BOARDS_WIDTH.0 {
         0.54
     } else {
         0.48
     };
-    let column = (whole.width * share)
+    let column = (bounds.width * share)
         .min(unit * BOARDS_WIDTH.0)
         .max((narrowest / unit).ceil() * unit);
     let row = arrange::longest_row(actors);
-    let is_wide = whole.width > unit * WIDE;
+    let is_wide = bounds.width > unit * WIDE_STAGE_WIDTH;
     let wants_beside =
-        if row == actors.len() || row as f32 * NODE_PITCH * unit > whole.width - column {
-            least > whole.height * BOARDS_SHARE
+        if row == actors.len() || row as f32 * NODE_PITCH * unit > bounds.width - column {
+            minimum > bounds.height * BOARDS_SHARE_MAX
         } else if row >= arrange::LONG_ROW {
-            is_wide || spare < least
+            is_wide || spare < minimum
         } else {
-            is_wide || spare < least + ((preferred - least) * 0.25).min(unit * 1.5)
+            is_wide || spare < minimum + ((preferred - minimum) * 0.25).min(unit * 1.5)
         };
     if can_be_beside && wants_beside {
-        let (area, column) = whole.split_right(column);
+        let (area, column) = bounds.split_right(column);
         let preferred: f32 = boards.iter().map(|board| board.heights(pen).1 * 1.25).sum();
         (
             area.split_right(unit * if is_wide { 4.0 * GAP } else { GAP })
@@ -227,11 +227,11 @@ fn divide(actors: &[Actor], boards: &[Board], pen: &Pen) -> (Rect, Rect) {
             column.inset(0.0, (column.height - preferred).max(0.0) / 2.0),
         )
     } else {
-        let (area, row) = whole.split_bottom(
+        let (area, row) = bounds.split_bottom(
             spare
                 .min(preferred)
-                .max(least)
-                .min(whole.height * BOARDS_SHARE),
+                .max(minimum)
+                .min(bounds.height * BOARDS_SHARE_MAX),
         );
         (
             area.split_bottom(unit * GAP).0,
@@ -241,7 +241,7 @@ fn divide(actors: &[Actor], boards: &[Board], pen: &Pen) -> (Rect, Rect) {
 }
 
 fn paint_boards(boards: &[Board], mut panel: Rect, pen: &mut Pen) {
-    let is_row = are_abreast(boards, panel.width, pen);
+    let is_row = fit_side_by_side(boards, panel.width, pen);
     let gap = pen.unit * GAP;
     let size_range = |board: &Board| {
         if is_row {
@@ -251,8 +251,9 @@ fn paint_boards(boards: &[Board], mut panel: Rect, pen: &mut Pen) {
         }
     };
     let size_ranges: Vec<_> = boards.iter().map(size_range).collect();
-    let room = if is_row { panel.width } else { panel.height } - gap * (boards.len() as f32 - 1.0);
-    for (board, length) in boards.iter().zip(sheet::share(&size_ranges, room)) {
+    let available =
+        if is_row { panel.width } else { panel.height } - gap * (boards.len() as f32 - 1.0);
+    for (board, length) in boards.iter().zip(sheet::share(&size_ranges, available)) {
         let split = if is_row {
             Rect::split_left
         } else {

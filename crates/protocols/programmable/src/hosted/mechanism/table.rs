@@ -22,13 +22,13 @@ struct Field<'a> {
 }
 
 pub fn paint(stage: &Stage, cards: &[Card], cluster: &Topology, pen: &mut Pen) {
-    let whole = pen.area;
+    let bounds = pen.area;
     let unit = pen.unit;
-    let is_beside = whole.width > whole.height * 1.6;
+    let is_beside = bounds.width > bounds.height * 1.6;
     let width = if is_beside {
-        (whole.width * 0.44).min(unit * 26.0)
+        (bounds.width * 0.44).min(unit * 26.0)
     } else {
-        whole.width
+        bounds.width
     };
     let names = cluster
         .nodes
@@ -37,24 +37,24 @@ pub fn paint(stage: &Stage, cards: &[Card], cluster: &Topology, pen: &mut Pen) {
         .filter(|(_, card)| !card.rows.is_empty());
     let names = names.map(|(node, _)| pen.small(Tone::Ink).bold().width(&node.name));
     let gutter = names.fold(0.0, f32::max) + unit * GAP;
-    let room = width - unit - gutter;
+    let available = width - unit - gutter;
     let fields: Vec<_> = cards
         .iter()
-        .map(|card| flow(card, cards, room, pen))
+        .map(|card| flow(card, cards, available, pen))
         .collect();
     let lines: usize = fields.iter().map(|fields| line_count(fields)).sum();
-    let wanted = (lines as f32 * PITCH.0 + 0.5) * unit;
+    let preferred_height = (lines as f32 * PITCH.0 + 0.5) * unit;
     let (area, table) = if lines == 0 {
-        let spare = (whole.width - unit * 44.0).max(0.0);
-        (whole.inset(spare / 2.0, 0.0), whole)
+        let spare = (bounds.width - unit * 44.0).max(0.0);
+        (bounds.inset(spare / 2.0, 0.0), bounds)
     } else if is_beside {
-        let (area, column) = whole.split_right(width);
+        let (area, column) = bounds.split_right(width);
         (
             area,
-            column.inset(0.0, (column.height - wanted).max(0.0) / 2.0),
+            column.inset(0.0, (column.height - preferred_height).max(0.0) / 2.0),
         )
     } else {
-        whole.split_bottom(wanted.min(whole.height * SHARE_MAX))
+        bounds.split_bottom(preferred_height.min(bounds.height * SHARE_MAX))
     };
     paint_cluster(stage, cluster, area, pen);
     if lines == 0 {
@@ -122,17 +122,17 @@ fn label_width(row: &Row, pen: &Pen) -> f32 {
 
 /// Sets a card's rows side by side, wrapping where needed. Rows with the same label are equally
 /// wide in all cards, so that they line up.
-fn flow<'a>(card: &'a Card, all: &[Card], room: f32, pen: &Pen) -> Vec<Field<'a>> {
+fn flow<'a>(card: &'a Card, all: &[Card], available: f32, pen: &Pen) -> Vec<Field<'a>> {
     let mut line = 0;
     let mut x = 0.0;
     let place = |row: &'a Row| {
-        let alike = all.iter().flat_map(|card| &card.rows);
-        let alike = alike.filter(|other| other.label == row.label);
-        let widest = alike.fold(0.0, |most, other| items::width(&other.items, pen).max(most));
+        let same_label = all.iter().flat_map(|card| &card.rows);
+        let same_label = same_label.filter(|other| other.label == row.label);
+        let widest = same_label.fold(0.0, |max, other| items::width(&other.items, pen).max(max));
         // Round the width up in steps, so that the table rarely moves.
         let step = pen.unit * 0.7;
-        let width = (label_width(row, pen) + (widest / step).ceil() * step).min(room);
-        if x > 0.0 && x + width > room {
+        let width = (label_width(row, pen) + (widest / step).ceil() * step).min(available);
+        if x > 0.0 && x + width > available {
             line += 1;
             x = 0.0;
         }
@@ -150,8 +150,8 @@ fn flow<'a>(card: &'a Card, all: &[Card], room: f32, pen: &Pen) -> Vec<Field<'a>
 
 fn paint_field(field: &Field, at: Point, pen: &mut Pen) {
     let Field { row, width, .. } = field;
-    let quiet = pen.small(Tone::Muted);
+    let muted = pen.small(Tone::Muted);
     let indent = label_width(row, pen).min(width - pen.unit * 0.5);
-    items::fitted_text(&row.label, at, quiet, indent, pen);
+    items::fitted_text(&row.label, at, muted, indent, pen);
     items::paint(&row.items, at.moved(indent, 0.0), width - indent, pen);
 }

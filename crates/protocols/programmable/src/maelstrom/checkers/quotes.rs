@@ -26,28 +26,28 @@ pub fn requests(finding: &Finding, history: &History, settings: &Settings) -> St
     let is_long_cycle = settings.workload.is_transactional() && finding.requests.len() > QUOTED_MAX;
     let quoted = if is_long_cycle { 0 } else { QUOTED_MAX };
     let mut sentences = String::new();
-    for (index, place) in finding.requests.iter().enumerate() {
-        if index < quoted || finding.blamed == Some(*place) {
-            let quote = request(history, *place, settings, &finding.accused);
+    for (position, index) in finding.requests.iter().enumerate() {
+        if position < quoted || finding.blamed == Some(*index) {
+            let quote = request(history, *index, settings, &finding.accused);
             sentences.extend([" ", &quote, "."]);
         }
     }
     sentences
 }
 
-fn request(history: &History, place: usize, settings: &Settings, accused: &Accused) -> String {
-    let request = &history[place];
+fn request(history: &History, index: usize, settings: &Settings, accused: &Accused) -> String {
+    let request = &history[index];
     let client = settings.name(request.client);
     let node = settings.name(request.node);
     let heading = format!("{client} to {node} at {}", seconds(request.start));
     if let Some(poll) = poll(request, accused) {
         format!("{heading}: {poll}")
     } else if request.is_optional() && (accused.keys.is_empty() || !request.is_ok()) {
-        let name = transaction_name(place);
+        let name = transaction_name(index);
         let outcome = request.outcome_words(settings, accused);
         format!("{name}, {heading}: the final read of every key ({outcome})")
     } else {
-        describe(history, place, settings, accused)
+        describe(history, index, settings, accused)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Quantities: a task's bar, a gauge and piles of coins.
+//! Draws the items that show a quantity: a task's progress bar, a gauge, and piles of coins.
 
 use faultline_view::Tone;
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
@@ -8,11 +8,11 @@ use super::fitted_text;
 use crate::hosted::item::Gauge;
 
 /// The coins in a pile, and the most piles.
-const PILE: usize = 5;
+const COINS_PER_PILE: usize = 5;
 const PILES_MAX: usize = 6;
 
-/// A bar that fills behind its words.
-pub fn task(words: &str, tone: Tone, share: f32, rect: Rect, pen: &mut Pen) {
+/// Draws a progress bar that fills behind its label.
+pub fn task(text: &str, tone: Tone, share: f32, rect: Rect, pen: &mut Pen) {
     let radius = pen.unit * 0.28;
     let done = rect.split_left(rect.width * share).0;
     pen.list.rect(rect, radius, Some(Tone::Paper.into()), None);
@@ -29,7 +29,7 @@ pub fn task(words: &str, tone: Tone, share: f32, rect: Rect, pen: &mut Pen) {
         Some(Stroke::new(tone, 1.2)),
     );
     fitted_text(
-        words,
+        text,
         rect.center(),
         pen.small(Tone::Ink).bold().centered(),
         rect.width,
@@ -69,7 +69,7 @@ pub fn gauge(gauge: &Gauge, rect: Rect, pen: &mut Pen) {
     pen.list
         .circles([place(gauge.at)], unit * 0.38, Some(gauge.tone.into()), rim);
 
-    // The words stand beside the point if they can, and never on the mark.
+    // Put the label beside the point if it fits, and never on the mark.
     let half = style.width(&gauge.words) / 2.0 + 2.0;
     let reach = half + unit * 0.45;
     let marked = mark.map_or(low.x, |at| at.x);
@@ -91,16 +91,16 @@ pub fn gauge(gauge: &Gauge, rect: Rect, pen: &mut Pen) {
     }
 }
 
-pub fn coins(words: &str, tone: Tone, count: usize, rect: Rect, pen: &mut Pen) {
+pub fn coins(text: &str, tone: Tone, count: usize, rect: Rect, pen: &mut Pen) {
     let style = pen.small(Tone::Ink).bold();
-    fitted_text(words, rect.at(0.0, 0.5), style, rect.width, pen);
-    let piles = rect.split_left(style.width(words) + pen.unit * 0.3).1;
-    let count = count.min(PILE * PILES_MAX);
-    let pitch = piles.width / count.div_ceil(PILE).max(3) as f32;
-    let thickness = rect.height / PILE as f32;
+    fitted_text(text, rect.at(0.0, 0.5), style, rect.width, pen);
+    let piles = rect.split_left(style.width(text) + pen.unit * 0.3).1;
+    let count = count.min(COINS_PER_PILE * PILES_MAX);
+    let pitch = piles.width / count.div_ceil(COINS_PER_PILE).max(3) as f32;
+    let thickness = rect.height / COINS_PER_PILE as f32;
     for coin in 0..count {
-        let x = piles.x + (coin / PILE) as f32 * pitch;
-        let y = piles.bottom() - (coin % PILE + 1) as f32 * thickness;
+        let x = piles.x + (coin / COINS_PER_PILE) as f32 * pitch;
+        let y = piles.bottom() - (coin % COINS_PER_PILE + 1) as f32 * thickness;
         let shape = Rect::new(x, y, pitch - 2.0, thickness - 1.0);
         pen.list.rect(
             shape,

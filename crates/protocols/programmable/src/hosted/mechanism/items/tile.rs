@@ -1,4 +1,4 @@
-//! A tinted box with a word, a sign and a note.
+//! Draws a tile: a tinted box with a label, an optional sign such as a tick, and a note.
 
 use faultline_view::Tone;
 use faultline_view::display::{Dash, Paint, Rect, Stroke};
@@ -8,15 +8,18 @@ use super::fitted_text;
 use crate::hosted::item::Tile;
 
 /// The room that a sign takes beside the words, in units.
-const SIGN: f32 = 1.15;
+const SIGN_WIDTH: f32 = 1.15;
 
 pub fn widths(tile: &Tile, pen: &Pen) -> (f32, f32) {
     let unit = pen.unit;
     let style = pen.small(Tone::Ink);
-    let words = style.bold().width(&tile.words);
-    let signed = words + tile.sign.map_or(0.0, |_| unit * SIGN);
+    let text_width = style.bold().width(&tile.words);
+    let signed = text_width + tile.sign.map_or(0.0, |_| unit * SIGN_WIDTH);
     let preferred = signed.max(style.width(&tile.note)) + unit * 0.8;
-    ((words + unit * 0.35).max(unit), preferred.max(unit * 1.25))
+    (
+        (text_width + unit * 0.35).max(unit),
+        preferred.max(unit * 1.25),
+    )
 }
 
 pub fn paint(tile: &Tile, rect: Rect, pen: &mut Pen) {
@@ -34,31 +37,35 @@ pub fn paint(tile: &Tile, rect: Rect, pen: &mut Pen) {
     pen.list
         .rect(rect.inset(0.7, 0.7), radius, tint, Some(edge));
 
-    let room = rect.width - 3.0;
-    let quiet = pen.small(tile.tone.map_or(Tone::Muted, |_| Tone::Ink));
+    let available = rect.width - 3.0;
+    let muted = pen.small(tile.tone.map_or(Tone::Muted, |_| Tone::Ink));
     let style = match tile.tone {
-        Some(_) => quiet.bold(),
-        None => quiet,
+        Some(_) => muted.bold(),
+        None => muted,
     };
-    let words = style.width(&tile.words).min(room);
-    let note = quiet.width(&tile.note);
-    let has_room_for_sign = words + unit * SIGN <= room || tile.words.is_empty();
+    let text_width = style.width(&tile.words).min(available);
+    let note = muted.width(&tile.note);
+    let has_room_for_sign = text_width + unit * SIGN_WIDTH <= available || tile.words.is_empty();
     let sign = tile
         .sign
         .filter(|_| has_room_for_sign)
-        .map_or(0.0, |_| unit * SIGN);
-    let mut at = rect.center().moved(-(sign + words) / 2.0, 0.0);
+        .map_or(0.0, |_| unit * SIGN_WIDTH);
+    let mut at = rect.center().moved(-(sign + text_width) / 2.0, 0.0);
     // The note stands beneath the words, or after them, or is left to the text alternative.
-    if note > 0.0 && note <= room && rect.height >= quiet.size * 2.35 {
-        at.y -= quiet.size * 0.54;
+    if note > 0.0 && note <= available && rect.height >= muted.size * 2.35 {
+        at.y -= muted.size * 0.54;
         pen.text(
             &tile.note,
-            rect.center().moved(0.0, quiet.size * 0.54),
-            quiet.centered(),
+            rect.center().moved(0.0, muted.size * 0.54),
+            muted.centered(),
         );
-    } else if note > 0.0 && sign + words + note + unit * 0.7 <= room {
+    } else if note > 0.0 && sign + text_width + note + unit * 0.7 <= available {
         at.x -= note / 2.0 + unit * 0.2;
-        pen.text(&tile.note, at.moved(sign + words + unit * 0.4, 0.0), quiet);
+        pen.text(
+            &tile.note,
+            at.moved(sign + text_width + unit * 0.4, 0.0),
+            muted,
+        );
     }
     match tile.sign {
         Some(badge) if has_room_for_sign => {
@@ -67,6 +74,6 @@ pub fn paint(tile: &Tile, rect: Rect, pen: &mut Pen) {
         Some(badge) => pen.badge(rect.at(1.0, 0.0).moved(-1.5, 1.0), unit * 0.33, badge, tone),
         None => {}
     }
-    fitted_text(&tile.words, at.moved(sign, 0.0), style, room, pen);
+    fitted_text(&tile.words, at.moved(sign, 0.0), style, available, pen);
     pen.reserve(rect);
 }

@@ -13,8 +13,9 @@ use crate::hosted::widgets::{Card, Row};
 /// The seconds in which a clock's hand goes round, with a mark for each.
 const DIAL_SECONDS: u8 = 12;
 /// How much a shape other than a circle may widen for its words.
-const WIDENED: f32 = 1.6;
+const WIDENING_MAX: f32 = 1.6;
 
+/// A node as the diagram draws it.
 #[derive(Clone)]
 pub struct Actor {
     pub id: Label,
@@ -64,7 +65,7 @@ impl Actor {
     }
 
     /// The share of its shape's width that words may take.
-    fn writable(&self) -> f32 {
+    fn text_width_share(&self) -> f32 {
         if self.kind == NodeKind::Client {
             0.68
         } else {
@@ -74,38 +75,43 @@ impl Actor {
 
     /// Its shape around the origin, and what fits into that.
     pub fn body(&self, radius: f32, pen: &Pen) -> (Rect, Inside) {
-        let (wide, high, widened) = match self.kind {
+        let (width_factor, height_factor, widened) = match self.kind {
             NodeKind::Server => (1.0, 1.0, 1.0),
-            NodeKind::Client => (1.0, 0.75, WIDENED),
-            NodeKind::Storage => (0.9, 1.0, WIDENED),
-            NodeKind::Box => (1.15, 0.9, WIDENED),
+            NodeKind::Client => (1.0, 0.75, WIDENING_MAX),
+            NodeKind::Storage => (0.9, 1.0, WIDENING_MAX),
+            NodeKind::Box => (1.15, 0.9, WIDENING_MAX),
         };
         let style = pen.scaled(0.0, Tone::Ink).bold();
-        let half = |words: &str| (style.width(words) + 1.0) / self.writable() / 2.0;
+        let half = |text: &str| (style.width(text) + 1.0) / self.text_width_share() / 2.0;
         let name = half(self.name());
-        let most = radius * wide * widened;
+        let max_half_width = radius * width_factor * widened;
         let (value, fits_name) = match &self.largest.value {
-            None => (0.0, name <= most),
+            None => (0.0, name <= max_half_width),
             Some(Item::Clock | Item::Countdown(..)) => (0.0, false),
             Some(value) => {
-                let least = if self.kind == NodeKind::Storage {
+                let minimum = if self.kind == NodeKind::Storage {
                     2.1
                 } else {
                     1.5
                 };
                 (
                     half(value.words()),
-                    name <= most * 0.88 && radius >= pen.unit * least,
+                    name <= max_half_width * 0.88 && radius >= pen.unit * minimum,
                 )
             }
         };
         let inside = Inside {
-            name: (fits_name || value > most && name <= most) && self.kind != NodeKind::Client,
-            value: value <= most,
+            name: (fits_name || value > max_half_width && name <= max_half_width)
+                && self.kind != NodeKind::Client,
+            value: value <= max_half_width,
         };
         let needed = (name * f32::from(inside.name)).max(value * f32::from(inside.value));
         (
-            Rect::around(Point::default(), needed.max(radius * wide), radius * high),
+            Rect::around(
+                Point::default(),
+                needed.max(radius * width_factor),
+                radius * height_factor,
+            ),
             inside,
         )
     }
@@ -154,7 +160,7 @@ impl Actor {
         let body = seat.body;
         let face = Rect::around(
             body.at(0.5, down),
-            body.width * self.writable() / 2.0,
+            body.width * self.text_width_share() / 2.0,
             body.height * share / 2.0,
         );
         let radius = (face.width / 2.0).min(face.height * 0.43);
@@ -172,7 +178,7 @@ impl Actor {
             Some(value) if seat.inside.name => {
                 let name = self.style(0.0, Tone::Ink, pen);
                 let rest = face.inset(face.width * 0.04, face.height * 0.15);
-                let style = self.fitting(value, rest, pen);
+                let style = self.largest_style(value, rest, pen);
                 pen.text(
                     self.name(),
                     face.center().moved(0.0, -style.size * 0.56),
@@ -185,11 +191,15 @@ impl Actor {
                 );
             }
             Some(value) => {
-                _ = pen.text(value.words(), face.center(), self.fitting(value, face, pen))
+                _ = pen.text(
+                    value.words(),
+                    face.center(),
+                    self.largest_style(value, face, pen),
+                )
             }
             None if seat.inside.name => {
                 let name = Item::Text(self.name().into(), Tone::Ink);
-                let style = self.fitting(&name, face.inset(0.0, face.height * 0.2), pen);
+                let style = self.largest_style(&name, face.inset(0.0, face.height * 0.2), pen);
                 pen.text(self.name(), face.center(), style);
             }
             None => {}
@@ -215,9 +225,10 @@ impl Actor {
     }
 
     /// The largest type in which a value fits a rectangle.
-    fn fitting(&self, value: &Item, room: Rect, pen: &Pen) -> TextStyle {
-        let across = room.width * 0.92 / pen.body(Tone::Ink).bold().width(value.words()).max(1.0);
-        let factor = across.min(room.height * 0.52 / pen.unit).min(1.5);
+    fn largest_style(&self, value: &Item, available: Rect, pen: &Pen) -> TextStyle {
+        let across =
+            available.width * 0.92 / pen.body(Tone::Ink).bold().width(value.words()).max(1.0);
+        let factor = across.min(available.height * 0.52 / pen.unit).min(1.5);
         self.style(factor, value.tone().unwrap_or(Tone::Ink), pen)
             .bold()
     }

@@ -27,20 +27,21 @@ const SIZES: [(f32, bool, f32); 8] = [
 ];
 /// Layout costs: for a collision, for a link through a plate, and for a plate on a different side
 /// from the one that the protocol asks for or that its neighbours use.
-const COLLISION: f32 = 40.0;
-const CROSSING: f32 = 5.0;
-const WRONG_SIDE: f32 = 9.0;
-const IRREGULARITY: f32 = 1.2;
-/// Lengths in units: a link on which a message is easy to follow, and the most that the nodes spread.
-const LINK: f32 = 7.0;
-const SPREAD: (f32, f32) = (38.0, 20.0);
+const COLLISION_COST: f32 = 40.0;
+const CROSSING_COST: f32 = 5.0;
+const WRONG_SIDE_COST: f32 = 9.0;
+const IRREGULARITY_COST: f32 = 1.2;
+/// Lengths in units: a link that is long enough to follow a message along, and the greatest width
+/// and height over which the nodes spread.
+const PREFERRED_LINK_LENGTH: f32 = 7.0;
+const SPREAD_MAX: (f32, f32) = (38.0, 20.0);
 /// The room for a node's timer and badge, around a region's nodes, and for its name, in units.
-const RIM: f32 = 0.45;
-const REGION: (f32, f32) = (0.3, 1.15);
+const NODE_MARGIN: f32 = 0.45;
+const REGION_MARGINS: (f32, f32) = (0.3, 1.15);
 /// The room for the ring with which a goal marks a node, in units.
-const RING: f32 = 0.68;
+const RING_MARGIN: f32 = 0.68;
 /// The cost of a value that has to stand outside its node.
-const EVICTION: f32 = 5.0;
+const VALUE_OUTSIDE_COST: f32 = 5.0;
 /// The preferred gap between nodes, in units.
 const PREFERRED_GAP: f32 = 2.2;
 /// A row of at least this many nodes leaves no room for plates between them.
@@ -80,7 +81,7 @@ fn union(a: Rect, b: Rect) -> Rect {
 }
 
 /// How far two rectangles reach into each other; negative if they are apart.
-fn depth(a: Rect, b: Rect) -> f32 {
+fn overlap_depth(a: Rect, b: Rect) -> f32 {
     let across = a.right().min(b.right()) - a.x.max(b.x);
     across.min(a.bottom().min(b.bottom()) - a.y.max(b.y))
 }
@@ -93,17 +94,22 @@ impl Seat {
         let mut solid = body;
         let mut tray = None;
         if let Some(queue) = &actor.largest.queue {
-            let (least, preferred) = items::bare_widths(queue, pen);
-            let words = pen.small(Tone::Ink).bold().width(queue.words());
+            let (minimum, preferred) = items::bare_widths(queue, pen);
+            let text_width = pen.small(Tone::Ink).bold().width(queue.words());
             let share = if is_terse {
                 0.0
             } else {
                 (radius / unit - 0.95).clamp(0.0, 1.0)
             };
-            let length = (least + (preferred - least) * share).max(words);
+            let length = (minimum + (preferred - minimum) * share).max(text_width);
             let height = unit * items::TRAY;
-            let rect = Rect::new(body.x - unit * RIM - length, -height / 2.0, length, height);
-            let height = height + if words > 0.0 { unit * 1.2 } else { 0.0 };
+            let rect = Rect::new(
+                body.x - unit * NODE_MARGIN - length,
+                -height / 2.0,
+                length,
+                height,
+            );
+            let height = height + if text_width > 0.0 { unit * 1.2 } else { 0.0 };
             solid = union(body, Rect { height, ..rect });
             tray = Some(rect);
         }
@@ -116,11 +122,11 @@ impl Seat {
             plate,
             side: Side::Below,
             solid,
-            rim: unit * if is_terse { RIM } else { RING },
+            rim: unit * if is_terse { NODE_MARGIN } else { RING_MARGIN },
         }
     }
 
-    fn turn(&mut self, side: Side) {
+    fn put_plate(&mut self, side: Side) {
         let Rect { width, height, .. } = self.plate;
         let around = self.solid.inset(-self.rim * 1.3, -self.rim);
         // Beside a queue, a wide plate uses the room over or under it.
@@ -154,20 +160,20 @@ impl Seat {
 
 /// Scales relative positions to fill one axis. Each item is its position, followed by the offsets
 /// of its two edges. Returns the coordinate of position 0, and the distance to position 1.
-fn stretch(things: &[[f32; 3]], room: f32, most: f32) -> (f32, f32) {
-    let mut span = room * 4.0;
-    for [place, begins, _] in things {
-        for [other, _, ends] in things.iter().filter(|other| other[0] > place + 0.01) {
-            span = span.min((room + begins - ends).clamp(0.0, most) / (other - place));
+fn stretch(extents: &[[f32; 3]], available: f32, max_spread: f32) -> (f32, f32) {
+    let mut span = available * 4.0;
+    for [place, begins, _] in extents {
+        for [other, _, ends] in extents.iter().filter(|other| other[0] > place + 0.01) {
+            span = span.min((available + begins - ends).clamp(0.0, max_spread) / (other - place));
         }
     }
     let mut first = f32::MAX;
     let mut last = f32::MIN;
-    for [place, begins, ends] in things {
+    for [place, begins, ends] in extents {
         first = first.min(place * span + begins);
         last = last.max(place * span + ends);
     }
-    ((room - first - last) / 2.0, span)
+    ((available - first - last) / 2.0, span)
 }
 
 struct Search<'a, 'p> {
@@ -184,18 +190,19 @@ impl Search<'_, '_> {
         let unit = self.pen.unit;
         let name = self.pen.small(Tone::Ink).bold().width(&region.name) + unit;
         let rect = contents.inset(
-            ((contents.width - name) / 2.0).min(-unit * REGION.0),
-            -unit * REGION.0 / 2.0,
+            ((contents.width - name) / 2.0).min(-unit * REGION_MARGINS.0),
+            -unit * REGION_MARGINS.0 / 2.0,
         );
         Rect::new(
             rect.x,
-            rect.y - unit * REGION.1,
+            rect.y - unit * REGION_MARGINS.1,
             rect.width,
-            rect.height + unit * REGION.1,
+            rect.height + unit * REGION_MARGINS.1,
         )
     }
 
-    /// Moves seats from the origin to their places.
+    /// Moves each node's rectangles from the origin to its position, and works out the cost of the
+    /// resulting plan.
     fn place(&self, seats: &[Seat]) -> Plan {
         let area = self.area;
         let unit = self.pen.unit;
@@ -208,11 +215,11 @@ impl Search<'_, '_> {
                 .iter()
                 .any(|region| region.members.contains(&index))
             {
-                rect = rect.inset(-unit * REGION.0, -unit * REGION.0 / 2.0);
+                rect = rect.inset(-unit * REGION_MARGINS.0, -unit * REGION_MARGINS.0 / 2.0);
                 rect = union(
                     rect,
                     Rect {
-                        y: rect.y - unit * REGION.1,
+                        y: rect.y - unit * REGION_MARGINS.1,
                         ..rect
                     },
                 );
@@ -220,8 +227,8 @@ impl Search<'_, '_> {
             across.push([actor.place.x, rect.x, rect.right()]);
             down.push([actor.place.y, rect.y, rect.bottom()]);
         }
-        let (left, width) = stretch(&across, area.width, unit * SPREAD.0);
-        let (top, height) = stretch(&down, area.height, unit * SPREAD.1);
+        let (left, width) = stretch(&across, area.width, unit * SPREAD_MAX.0);
+        let (top, height) = stretch(&down, area.height, unit * SPREAD_MAX.1);
         let field = Rect::new(area.x + left, area.y + top, width, height);
         let mut plan = Plan {
             seats: seats.to_vec(),
@@ -252,7 +259,7 @@ impl Search<'_, '_> {
         let unit = self.pen.unit;
         let price = |depth: f32| {
             if depth > 0.1 {
-                COLLISION * (1.0 + depth / unit)
+                COLLISION_COST * (1.0 + depth / unit)
             } else {
                 0.0
             }
@@ -263,27 +270,32 @@ impl Search<'_, '_> {
                 seat.plate.inset(-unit * 0.2, 0.0),
             ]
         };
-        let mut cost = EVICTION * f32::from(plan.seats.iter().any(|seat| !seat.inside.value));
+        let mut cost =
+            VALUE_OUTSIDE_COST * f32::from(plan.seats.iter().any(|seat| !seat.inside.value));
         let mut crowding = 0.0_f32;
         for (index, seat) in plan.seats.iter().enumerate() {
-            let whole = union(self.area, seat.footprint());
-            let own = parts(seat);
-            cost += price(whole.width - self.area.width + whole.height - self.area.height);
+            let bounds = union(self.area, seat.footprint());
+            let own_parts = parts(seat);
+            cost += price(bounds.width - self.area.width + bounds.height - self.area.height);
             for other in &plan.seats[..index] {
-                crowding = crowding.max(PREFERRED_GAP + depth(seat.body, other.body) / unit);
+                crowding =
+                    crowding.max(PREFERRED_GAP + overlap_depth(seat.body, other.body) / unit);
                 for part in parts(other) {
-                    cost += price(depth(own[0], part)) + price(depth(own[1], part));
+                    cost += price(overlap_depth(own_parts[0], part))
+                        + price(overlap_depth(own_parts[1], part));
                 }
             }
             for (region, rect) in self.regions.iter().zip(&plan.regions) {
                 if !region.members.contains(&index) {
-                    cost += (price(depth(own[0], *rect)) + price(depth(own[1], *rect))) / 4.0;
+                    cost += (price(overlap_depth(own_parts[0], *rect))
+                        + price(overlap_depth(own_parts[1], *rect)))
+                        / 4.0;
                 }
             }
         }
         for (index, rect) in plan.regions.iter().enumerate() {
             for other in &plan.regions[..index] {
-                cost += price(depth(*rect, *other) + 2.0) / 3.0;
+                cost += price(overlap_depth(*rect, *other) + 2.0) / 3.0;
             }
         }
         cost + 1.5 * crowding * crowding
@@ -292,7 +304,7 @@ impl Search<'_, '_> {
     /// The cost of links that are short, or that pass through plates.
     fn links(&self, seats: &[Seat]) -> f32 {
         let mut crossings = 0.0_f32;
-        let mut shortest = LINK;
+        let mut shortest = PREFERRED_LINK_LENGTH;
         for link in &self.cluster.links {
             let (Some(a), Some(b)) = (seats.get(link.a as usize), seats.get(link.b as usize))
             else {
@@ -305,38 +317,41 @@ impl Search<'_, '_> {
                 crossings += f32::from(seat.plate.is_crossed_by((from, to)));
             }
         }
-        CROSSING * 2.0 * crossings.sqrt() + (LINK - shortest) * (LINK - shortest) * 0.45
+        CROSSING_COST * 2.0 * crossings.sqrt()
+            + (PREFERRED_LINK_LENGTH - shortest) * (PREFERRED_LINK_LENGTH - shortest) * 0.45
     }
 
     /// Chooses the plates' sides by local search, starting from those that `rule` gives, and
     /// returns the cheapest plan found.
     fn descend(&self, seats: &mut [Seat], rule: fn(Point) -> Side) -> Plan {
         let usual = |actor: &Actor| match (actor.card.side, rule(actor.place)) {
-            (Some(side), _) => (side, WRONG_SIDE),
+            (Some(side), _) => (side, WRONG_SIDE_COST),
             (None, Side::Left) if actor.largest.queue.is_some() => {
-                (over_or_under(actor.place), IRREGULARITY)
+                (over_or_under(actor.place), IRREGULARITY_COST)
             }
-            (None, side) => (side, IRREGULARITY),
+            (None, side) => (side, IRREGULARITY_COST),
         };
         for (seat, actor) in seats.iter_mut().zip(self.actors) {
-            seat.turn(usual(actor).0);
+            seat.put_plate(usual(actor).0);
         }
         let mut best = self.place(seats);
-        let mut surcharge = 0.0;
+        let mut side_penalty = 0.0;
         for (index, (first, price)) in self.actors.iter().map(usual).enumerate() {
             for side in [Side::Below, Side::Above, Side::Right, Side::Left] {
-                if side != first && seats[index].plate.height > 0.0 && best.cost > surcharge + price
+                if side != first
+                    && seats[index].plate.height > 0.0
+                    && best.cost > side_penalty + price
                 {
-                    seats[index].turn(side);
+                    seats[index].put_plate(side);
                     let mut plan = self.place(seats);
-                    plan.cost += surcharge + price;
+                    plan.cost += side_penalty + price;
                     if plan.cost < best.cost {
                         best = plan;
                     }
                 }
             }
-            seats[index].turn(best.seats[index].side);
-            surcharge += price * f32::from(seats[index].side != first);
+            seats[index].put_plate(best.seats[index].side);
+            side_penalty += price * f32::from(seats[index].side != first);
         }
         best
     }
@@ -381,9 +396,9 @@ pub fn best(
     };
     let mut best: Option<Plan> = None;
     for (radius, is_terse, price) in SIZES {
-        let is_worth =
+        let beats_best =
             |cost: f32, best: &Option<Plan>| best.as_ref().is_none_or(|best| cost < best.cost);
-        if !is_worth(price, &best) {
+        if !beats_best(price, &best) {
             break;
         }
         let radius = radius * pen.unit;
@@ -392,11 +407,11 @@ pub fn best(
             .map(|actor| Seat::new(actor, radius, is_terse, pen))
             .collect();
         for (rank, rule) in rules.into_iter().enumerate() {
-            let price = price + rank as f32 * IRREGULARITY;
-            if is_worth(price, &best) {
+            let price = price + rank as f32 * IRREGULARITY_COST;
+            if beats_best(price, &best) {
                 let plan = search.descend(&mut seats, rule);
                 let cost = plan.cost + price;
-                if is_worth(cost, &best) {
+                if beats_best(cost, &best) {
                     best = Some(Plan {
                         radius,
                         is_terse,
@@ -418,11 +433,17 @@ fn level_regions(plan: &mut Plan) {
         return;
     };
     for index in 0..plan.regions.len() {
-        let own = plan.regions[index];
-        let taller = Rect { y, height, ..own };
+        let region = plan.regions[index];
+        let taller = Rect {
+            y,
+            height,
+            ..region
+        };
         let nodes = plan.seats.iter().map(Seat::footprint);
-        let mut things = nodes.chain(plan.regions.iter().copied());
-        if things.all(|thing| own.inset(-1.0, -1.0).contains(&thing) || !taller.overlaps(&thing)) {
+        let mut extents = nodes.chain(plan.regions.iter().copied());
+        if extents
+            .all(|extent| region.inset(-1.0, -1.0).contains(&extent) || !taller.overlaps(&extent))
+        {
             plan.regions[index] = taller;
         }
     }

@@ -62,14 +62,14 @@ impl Region {
     pub fn paint_name(&self, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let mut line = rect.inset(unit * 0.5, unit * 0.2).split_top(unit * 1.1).0;
-        for (words, style) in [
+        for (text, style) in [
             (&self.name, pen.small(self.tone).bold()),
             (&self.note, pen.small(Tone::Muted)),
         ] {
-            let width = style.width(words);
+            let width = style.width(text);
             if width > 0.0 && width <= line.width + 0.5 {
                 clear_ground(line.split_left(width).0, pen);
-                pen.text(words, line.at(0.0, 0.5), style);
+                pen.text(text, line.at(0.0, 0.5), style);
             }
             line = line.split_left(width + unit * 0.5).1;
         }
@@ -142,7 +142,7 @@ impl Link {
             "" => self
                 .is_arrow
                 .then(|| format!("An arrow leads from {from} to {to}.")),
-            words => Some(format!("From {from} to {to}: {words}.")),
+            text => Some(format!("From {from} to {to}: {text}.")),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A panel on the stage, with a table, a grid or a timeline.
+//! A board: a panel on the stage that holds a table, a grid or a timeline.
 
 use faultline_runtime::Scene;
 use faultline_view::Tone;
@@ -12,9 +12,10 @@ use crate::hosted::{Hosted, timeline};
 
 /// Lengths in units: the room around a board's contents, across and down.
 const PADDING: (f32, f32) = (0.5, 0.35);
-/// A timeline's heading and axis, then the least and the usual size of a lane and of the whole.
-const FRAME: f32 = 3.3;
-const LANE: (f32, f32) = (1.5, 4.6);
+/// Lengths in units: the height of a timeline's heading and axis, the minimum and preferred heights
+/// of a lane, and the minimum and preferred widths of the timeline.
+const TIMELINE_FRAME_HEIGHT: f32 = 3.3;
+const LANE_HEIGHTS: (f32, f32) = (1.5, 4.6);
 const TIMELINE_WIDTH: (f32, f32) = (18.0, 30.0);
 
 #[derive(Clone)]
@@ -55,7 +56,7 @@ impl Board {
 
     /// Its minimum and preferred widths.
     pub fn widths(&self, pen: &Pen) -> (f32, f32) {
-        let (least, preferred) = match self {
+        let (minimum, preferred) = match self {
             Self::Sheet(sheet) => sheet.widths(pen),
             Self::Timeline(chart, _) => {
                 let title = pen.body(Tone::Ink).bold().width(chart.title());
@@ -66,19 +67,19 @@ impl Board {
             }
         };
         let padding = 2.0 * PADDING.0 * pen.unit;
-        (least + padding, preferred + padding)
+        (minimum + padding, preferred + padding)
     }
 
     pub fn heights(&self, pen: &Pen) -> (f32, f32) {
-        let (least, preferred) = match self {
+        let (minimum, preferred) = match self {
             Self::Sheet(sheet) => sheet.heights(pen),
             Self::Timeline(_, lanes) => {
-                let height = |lane: f32| (FRAME + lane * *lanes as f32) * pen.unit;
-                (height(LANE.0), height(LANE.1))
+                let height = |lane: f32| (TIMELINE_FRAME_HEIGHT + lane * *lanes as f32) * pen.unit;
+                (height(LANE_HEIGHTS.0), height(LANE_HEIGHTS.1))
             }
         };
         let padding = 2.0 * PADDING.1 * pen.unit;
-        (least + padding, preferred + padding + pen.unit * 0.6)
+        (minimum + padding, preferred + padding + pen.unit * 0.6)
     }
 
     pub fn paint(&self, rect: Rect, pen: &mut Pen) {

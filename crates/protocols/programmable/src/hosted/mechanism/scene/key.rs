@@ -8,8 +8,8 @@ use crate::hosted::mechanism::items::fitted_text;
 use crate::hosted::widgets::Fields;
 
 /// Lengths in units: a line, the room for a dot, and the gap after an entry.
-const LINE: f32 = 1.25;
-const DOT: f32 = 1.0;
+const LINE_HEIGHT: f32 = 1.25;
+const DOT_WIDTH: f32 = 1.0;
 const GAP: f32 = 0.8;
 /// The width that the legend of requests and replies takes, in units.
 const STANDARD_WIDTH: f32 = 16.0;
@@ -30,15 +30,16 @@ impl Key {
         Self(entries.each().map(entry).chain(note).collect())
     }
 
-    /// The room of each entry, wrapped at a width.
+    /// The rectangle of each entry, when the entries wrap at `width`.
     fn flow(&self, width: f32, pen: &Pen) -> Vec<Rect> {
         let mut at = Point::default();
-        let place = |(words, tone): &(Label, Option<Tone>)| {
-            let length = pen.small(Tone::Muted).width(words) + tone.map_or(0.0, |_| pen.unit * DOT);
+        let place = |(text, tone): &(Label, Option<Tone>)| {
+            let length =
+                pen.small(Tone::Muted).width(text) + tone.map_or(0.0, |_| pen.unit * DOT_WIDTH);
             if at.x > 0.0 && at.x + length > width {
-                at = Point::new(0.0, at.y + pen.unit * LINE);
+                at = Point::new(0.0, at.y + pen.unit * LINE_HEIGHT);
             }
-            let rect = Rect::new(at.x, at.y, length.min(width), pen.unit * LINE);
+            let rect = Rect::new(at.x, at.y, length.min(width), pen.unit * LINE_HEIGHT);
             at.x += length + pen.unit * GAP;
             rect
         };
@@ -50,7 +51,7 @@ impl Key {
     }
 
     pub fn paint(&self, within: Rect, pen: &mut Pen) {
-        for ((words, tone), rect) in self.0.iter().zip(self.flow(within.width, pen)) {
+        for ((text, tone), rect) in self.0.iter().zip(self.flow(within.width, pen)) {
             let mut rect = Rect::new(
                 within.x + rect.x,
                 within.y + rect.y,
@@ -66,10 +67,10 @@ impl Key {
                     Some(tone.area().into()),
                     None,
                 );
-                rect = rect.split_left(pen.unit * DOT).1;
+                rect = rect.split_left(pen.unit * DOT_WIDTH).1;
             }
             fitted_text(
-                words,
+                text,
                 rect.at(0.0, 0.5),
                 pen.small(Tone::Muted),
                 rect.width,
@@ -81,16 +82,16 @@ impl Key {
     /// Draws the key at the bottom of the pen's area, and shrinks that area. The standard legend
     /// follows it if there is room.
     pub fn paint_as_legend(&self, cluster: &Topology, pen: &mut Pen) {
-        let whole = pen.area;
+        let bounds = pen.area;
         let unit = pen.unit;
-        let Some(last) = self.flow(whole.width, pen).pop() else {
+        let Some(last) = self.flow(bounds.width, pen).pop() else {
             return;
         };
-        self.paint(whole.split_bottom(last.bottom()).1, pen);
-        pen.area = whole.split_left(last.right() + unit * GAP).1;
+        self.paint(bounds.split_bottom(last.bottom()).1, pen);
+        pen.area = bounds.split_left(last.right() + unit * GAP).1;
         if last.y == 0.0 && pen.area.width >= unit * STANDARD_WIDTH {
             pen.legend(cluster);
         }
-        pen.area = whole.split_bottom(last.bottom() + unit * 0.3).0;
+        pen.area = bounds.split_bottom(last.bottom() + unit * 0.3).0;
     }
 }

@@ -16,10 +16,10 @@ const ROW_WIDTH_MAX: f32 = 18.0;
 const GAP: f32 = 0.25;
 /// The most nodes among which a status is shown in a free-standing label. With more, the label is
 /// left out, because it would be unclear which node it belongs to.
-const FEW_NODES: usize = 6;
+const STATUS_LABEL_NODES_MAX: usize = 6;
 
 enum Line<'a> {
-    Words(String, TextStyle),
+    Text(String, TextStyle),
     /// A row, and the width of the column of labels.
     Row(&'a Row, f32),
 }
@@ -27,14 +27,14 @@ enum Line<'a> {
 impl Line<'_> {
     fn size(&self, is_terse: bool, pen: &Pen) -> (f32, f32) {
         match self {
-            Self::Words(words, style) => (style.width(words), style.size * 1.18),
+            Self::Text(text, style) => (style.width(text), style.size * 1.18),
             Self::Row(row, gutter) => {
-                let least = items::least_width(&row.items, pen);
+                let minimum = items::least_width(&row.items, pen);
                 let preferred = items::width(&row.items, pen).min(pen.unit * ROW_WIDTH_MAX);
                 let width = if is_terse {
-                    least
+                    minimum
                 } else {
-                    preferred.max(least)
+                    preferred.max(minimum)
                 };
                 (
                     gutter + width,
@@ -57,10 +57,10 @@ fn lines<'a>(
     pen: &Pen,
 ) -> Vec<Line<'a>> {
     let mut lines = Vec::new();
-    let quiet = pen.small(Tone::Muted);
-    let mut write = |words: &str, tone: Tone| {
-        if !words.is_empty() {
-            lines.push(Line::Words(words.to_owned(), heading(tone, is_terse, pen)));
+    let muted = pen.small(Tone::Muted);
+    let mut write = |text: &str, tone: Tone| {
+        if !text.is_empty() {
+            lines.push(Line::Text(text.to_owned(), heading(tone, is_terse, pen)));
         }
     };
     if !inside.name {
@@ -78,7 +78,7 @@ fn lines<'a>(
         Some(value) if !inside.value => write(value.words(), value.tone().unwrap_or(Tone::Ink)),
         _ => {}
     }
-    let labels = card.rows.iter().map(|row| quiet.width(&row.label));
+    let labels = card.rows.iter().map(|row| muted.width(&row.label));
     let gutter = labels.fold(0.0, f32::max) + pen.unit * 0.35;
     for row in &card.rows {
         lines.push(Line::Row(
@@ -89,12 +89,12 @@ fn lines<'a>(
     let first = lines.len();
     for word in card.caption.split_whitespace().filter(|_| !is_terse) {
         match lines[first..].last_mut() {
-            Some(Line::Words(line, _))
-                if quiet.width(line) + quiet.width(word) < pen.unit * CAPTION_WIDTH =>
+            Some(Line::Text(line, _))
+                if muted.width(line) + muted.width(word) < pen.unit * CAPTION_WIDTH =>
             {
                 line.extend([" ", word]);
             }
-            _ => lines.push(Line::Words(word.to_owned(), quiet)),
+            _ => lines.push(Line::Text(word.to_owned(), muted)),
         }
     }
     lines
@@ -110,19 +110,19 @@ pub fn size(actor: &Actor, inside: Inside, is_terse: bool, pen: &Pen) -> (f32, f
     let [largest, now] = [&actor.largest, &actor.card]
         .map(|card| extent(&lines(actor, card, inside, is_terse, pen), is_terse, pen));
     let has_dial = matches!(actor.largest.value, Some(Item::Clock | Item::Countdown(..)));
-    let least = if actor.largest.role.is_empty() && !has_dial {
+    let minimum = if actor.largest.role.is_empty() && !has_dial {
         0.0
     } else {
         heading(Tone::Bad, is_terse, pen).width("Crashed")
     };
     let step = pen.unit * if is_terse { 0.25 } else { 1.0 };
     (
-        (largest.0.max(now.0).max(least) / step).ceil() * step,
+        (largest.0.max(now.0).max(minimum) / step).ceil() * step,
         largest.1.max(now.1),
     )
 }
 
-/// Puts a patch of paper where words will stand, if a link or a partition passes there.
+/// Paints the background colour where text will stand, if a link or a partition passes there.
 pub fn clear_ground(rect: Rect, pen: &mut Pen) {
     let crosses = |pair: &[Point]| rect.is_crossed_by((pair[0], pair[1]));
     let passes = |shape: &Shape| match shape.geometry {
@@ -148,20 +148,20 @@ pub fn paint(actor: &Actor, seat: &Seat, plan: &Plan, pen: &mut Pen) {
     };
     match status {
         // The plate has no line for this status, but the node's shape shows it anyway.
-        Some(_) if actor.largest.role.is_empty() && plan.seats.len() > FEW_NODES => {}
-        Some((words, tone)) if actor.largest.role.is_empty() => {
+        Some(_) if actor.largest.role.is_empty() && plan.seats.len() > STATUS_LABEL_NODES_MAX => {}
+        Some((text, tone)) if actor.largest.role.is_empty() => {
             let label = Callout::new(seat.body.inset(-pen.unit * 0.3, -pen.unit * 0.3), seat.side);
             pen.callout(
                 label
-                    .line(words, heading(tone, is_terse, pen))
+                    .line(text, heading(tone, is_terse, pen))
                     .optional(true),
             );
         }
-        Some((words, tone)) => (card.role, card.tone) = (words.into(), Some(tone)),
+        Some((text, tone)) => (card.role, card.tone) = (text.into(), Some(tone)),
         None => {}
     }
     let lines = lines(actor, &card, seat.inside, is_terse, pen);
-    let room = seat.plate;
+    let available = seat.plate;
     let (across, down) = match seat.side {
         Side::Left => (1.0, 0.5),
         Side::Right => (0.0, 0.5),
@@ -171,20 +171,25 @@ pub fn paint(actor: &Actor, seat: &Seat, plan: &Plan, pen: &mut Pen) {
     let labelled = lines
         .iter()
         .filter(|line| matches!(line, Line::Row(_, gutter) if *gutter > 0.0));
-    let rows_width = labelled.fold(0.0, |most, row| row.size(false, pen).0.max(most));
-    let mut top = room.y + (room.height - extent(&lines, is_terse, pen).1) * down;
+    let rows_width = labelled.fold(0.0, |max, row| row.size(false, pen).0.max(max));
+    let mut top = available.y + (available.height - extent(&lines, is_terse, pen).1) * down;
     for line in &lines {
         let (width, height) = line.size(false, pen);
         let width = match line {
-            Line::Row(_, gutter) if *gutter > 0.0 => rows_width.min(room.width),
-            _ => width.min(room.width),
+            Line::Row(_, gutter) if *gutter > 0.0 => rows_width.min(available.width),
+            _ => width.min(available.width),
         };
-        let rect = Rect::new(room.x + (room.width - width) * across, top, width, height);
+        let rect = Rect::new(
+            available.x + (available.width - width) * across,
+            top,
+            width,
+            height,
+        );
         let at = rect.at(0.0, 0.5);
         clear_ground(rect, pen);
         pen.reserve(rect);
         match line {
-            Line::Words(words, style) => items::fitted_text(words, at, *style, width, pen),
+            Line::Text(text, style) => items::fitted_text(text, at, *style, width, pen),
             Line::Row(row, gutter) => {
                 items::fitted_text(&row.label, at, pen.small(Tone::Muted), width, pen);
                 items::paint(&row.items, at.moved(*gutter, 0.0), width - gutter, pen);

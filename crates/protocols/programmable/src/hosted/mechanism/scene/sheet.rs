@@ -10,13 +10,13 @@ use crate::hosted::mechanism::items;
 use crate::hosted::widgets::{COLUMNS_MAX, Fields};
 
 /// Lengths in units: a line of text, the gap between cells, and a row's preferred extra height.
-const LINE: f32 = 1.3;
+const LINE_HEIGHT: f32 = 1.3;
 const GAP: f32 = 0.25;
-const ROOMY: f32 = 0.95;
+const ROW_EXTRA_HEIGHT: f32 = 0.95;
 /// The rows that a scrolling table is given room for, however many it has.
 const SCROLLING_ROWS: usize = 3;
 /// How much larger the type is where there is room.
-const ENLARGED: f32 = 1.16;
+const ENLARGEMENT: f32 = 1.16;
 
 type Cell = Vec<Item>;
 
@@ -35,31 +35,31 @@ pub struct Sheet {
 /// Divides a length among items, given each one's minimum and preferred size. Spare room goes to
 /// the smallest items first, so that with enough room all are equal. A shortfall is taken from the
 /// largest first.
-pub fn share(size_ranges: &[(f32, f32)], room: f32) -> Vec<f32> {
-    let (least, preferred) = total(size_ranges);
-    if least < room && room < preferred {
-        let part = (room - least) / (preferred - least);
+pub fn share(size_ranges: &[(f32, f32)], available: f32) -> Vec<f32> {
+    let (minimum, preferred) = total(size_ranges);
+    if minimum < available && available < preferred {
+        let part = (available - minimum) / (preferred - minimum);
         return size_ranges
             .iter()
             .map(|size_range| size_range.0 + (size_range.1 - size_range.0) * part)
             .collect();
     }
     let length = |size_range: &(f32, f32), level: f32| {
-        if room >= preferred {
+        if available >= preferred {
             size_range.1.max(level)
         } else {
             size_range.0.min(level)
         }
     };
-    let mut level = room.max(0.0) / size_ranges.len() as f32;
+    let mut level = available.max(0.0) / size_ranges.len() as f32;
     for _ in size_ranges {
         let fixed = size_ranges
             .iter()
             .map(|size_range| length(size_range, level))
-            .filter(|own| *own != level);
+            .filter(|size| *size != level);
         let others = size_ranges.len() - fixed.clone().count();
         if others > 0 {
-            level = (room - fixed.sum::<f32>()).max(0.0) / others as f32;
+            level = (available - fixed.sum::<f32>()).max(0.0) / others as f32;
         }
     }
     size_ranges
@@ -114,13 +114,13 @@ impl Sheet {
         };
         let rows: Vec<Vec<Cell>> = (0..cells.count()).step_by(columns).map(row).collect();
         let mut key = Key::read(fields.list(4), "");
-        for (words, tone) in &mut key.0 {
+        for (text, tone) in &mut key.0 {
             let count = rows
                 .iter()
                 .flatten()
                 .filter(|cell| colour(cell) == *tone)
                 .count();
-            *words = format!("{count} {words}").into();
+            *text = format!("{count} {text}").into();
         }
         Self {
             title: fields.text(1).into(),
@@ -183,12 +183,12 @@ impl Sheet {
                 .rows
                 .iter()
                 .map(|row| items::cell_widths(&row[at], pen));
-            let most = cells.fold((heading, heading), |most, cell| {
-                (most.0.max(cell.0), most.1.max(cell.1))
+            let max = cells.fold((heading, heading), |max, cell| {
+                (max.0.max(cell.0), max.1.max(cell.1))
             });
             (
-                most.0 + pen.unit * GAP,
-                most.1.max(most.0) + pen.unit * 2.5 * GAP,
+                max.0 + pen.unit * GAP,
+                max.1.max(max.0) + pen.unit * 2.5 * GAP,
             )
         };
         self.headings.iter().enumerate().map(column).collect()
@@ -202,8 +202,8 @@ impl Sheet {
     fn pitches(&self, pen: &Pen) -> Vec<(f32, f32)> {
         let size_range = |row: &[Cell]| {
             let cells = row.iter().map(|cell| items::height(cell, pen));
-            let least = cells.fold(items::height(&[], pen), f32::max) + pen.unit * GAP;
-            (least, least * 1.25 + pen.unit * ROOMY)
+            let minimum = cells.fold(items::height(&[], pen), f32::max) + pen.unit * GAP;
+            (minimum, minimum * 1.25 + pen.unit * ROW_EXTRA_HEIGHT)
         };
         if self.scrolls {
             vec![size_range(self.rows.last().map_or(&[], |row| row)); SCROLLING_ROWS]
@@ -213,30 +213,30 @@ impl Sheet {
     }
 
     fn headings_height(&self, pen: &Pen) -> f32 {
-        f32::from(self.headings.iter().any(|heading| !heading.is_empty())) * LINE * pen.unit
+        f32::from(self.headings.iter().any(|heading| !heading.is_empty())) * LINE_HEIGHT * pen.unit
     }
 
     pub fn heights(&self, pen: &Pen) -> (f32, f32) {
-        let line = |is_empty: bool| f32::from(!is_empty) * LINE * pen.unit;
+        let line = |is_empty: bool| f32::from(!is_empty) * LINE_HEIGHT * pen.unit;
         let frame =
             line(self.title.is_empty()) + line(self.key.0.is_empty()) + self.headings_height(pen);
-        let (least, preferred) = total(&self.pitches(pen));
+        let (minimum, preferred) = total(&self.pitches(pen));
         (
-            frame + least,
+            frame + minimum,
             frame + preferred + line(self.caption.is_empty()),
         )
     }
 
-    pub fn paint(&self, whole: Rect, pen: &mut Pen) {
+    pub fn paint(&self, bounds: Rect, pen: &mut Pen) {
         let unit = pen.unit;
-        let quiet = pen.small(Tone::Muted);
-        let (mut rect, foot) = whole.split_bottom(self.key.height(whole.width, pen));
+        let muted = pen.small(Tone::Muted);
+        let (mut rect, foot) = bounds.split_bottom(self.key.height(bounds.width, pen));
         self.key.paint(foot, pen);
         let needed = total(&self.pitches(pen)).0 + self.headings_height(pen);
         // When height is short, the cells have priority over the title, and the title over the
         // caption.
-        let mut title_width = whole.width;
-        if !self.title.is_empty() && rect.height - unit * LINE >= needed * 0.9 {
+        let mut title_width = bounds.width;
+        if !self.title.is_empty() && rect.height - unit * LINE_HEIGHT >= needed * 0.9 {
             let at = rect.at(0.0, 0.0).moved(0.0, unit * 0.5);
             let style = match pen.body(Tone::Ink).bold() {
                 style if style.width(&self.title) <= rect.width => style,
@@ -244,28 +244,28 @@ impl Sheet {
             };
             items::fitted_text(&self.title, at, style, rect.width, pen);
             title_width = style.width(&self.title) + unit;
-            rect = rect.split_top(unit * LINE).1;
+            rect = rect.split_top(unit * LINE_HEIGHT).1;
         }
-        let caption = quiet.width(&self.caption);
-        if title_width + caption <= whole.width {
+        let caption = muted.width(&self.caption);
+        if title_width + caption <= bounds.width {
             pen.text(
                 &self.caption,
-                whole.at(1.0, 0.0).moved(0.0, unit * 0.5),
-                quiet.right(),
+                bounds.at(1.0, 0.0).moved(0.0, unit * 0.5),
+                muted.right(),
             );
         } else if caption > 0.0
-            && caption <= whole.width
-            && rect.height - unit * LINE >= needed * 1.15
+            && caption <= bounds.width
+            && rect.height - unit * LINE_HEIGHT >= needed * 1.15
         {
-            let (rest, line) = rect.split_bottom(unit * LINE);
-            pen.text(&self.caption, line.at(0.0, 0.6), quiet);
+            let (rest, line) = rect.split_bottom(unit * LINE_HEIGHT);
+            pen.text(&self.caption, line.at(0.0, 0.6), muted);
             rect = rest;
         }
         if rect.height >= needed * 1.35
-            && rect.width >= self.widths(pen).1 * ENLARGED
+            && rect.width >= self.widths(pen).1 * ENLARGEMENT
             && (!self.has_notes() || rect.height >= needed * 1.9)
         {
-            pen.unit *= ENLARGED;
+            pen.unit *= ENLARGEMENT;
         }
         self.paint_cells(rect, pen);
         pen.unit = unit;
@@ -284,10 +284,10 @@ impl Sheet {
 
     /// The columns' widths. Spare room goes to the long columns if there are any, and never to the
     /// column of row names.
-    fn column_widths(&self, size_ranges: &[(f32, f32)], room: f32, pen: &Pen) -> Vec<f32> {
-        let spare = room - total(size_ranges).1;
+    fn column_widths(&self, size_ranges: &[(f32, f32)], available: f32, pen: &Pen) -> Vec<f32> {
+        let spare = available - total(size_ranges).1;
         if spare <= 0.0 {
-            return share(size_ranges, room);
+            return share(size_ranges, available);
         }
         let mut growing: Vec<_> = (0..size_ranges.len())
             .filter(|at| self.is_long(*at))
@@ -300,9 +300,12 @@ impl Sheet {
             .iter()
             .map(|size_range| size_range.1 + margin)
             .collect();
-        let own: Vec<_> = growing.iter().map(|at| size_ranges[*at]).collect();
-        let left = spare - margin * (size_ranges.len() - own.len()) as f32;
-        for (at, width) in growing.iter().zip(share(&own, total(&own).1 + left)) {
+        let growing_ranges: Vec<_> = growing.iter().map(|at| size_ranges[*at]).collect();
+        let left = spare - margin * (size_ranges.len() - growing_ranges.len()) as f32;
+        for (at, width) in growing
+            .iter()
+            .zip(share(&growing_ranges, total(&growing_ranges).1 + left))
+        {
             widths[*at] = width;
         }
         widths
@@ -310,7 +313,7 @@ impl Sheet {
 
     fn paint_cells(&self, rect: Rect, pen: &mut Pen) {
         let gap = pen.unit * GAP;
-        let quiet = pen.small(Tone::Muted);
+        let muted = pen.small(Tone::Muted);
         let has_names = self.has_names();
         let size_ranges = self.columns(pen);
         let widths = self.column_widths(&size_ranges, rect.width + gap, pen);
@@ -332,11 +335,11 @@ impl Sheet {
         for (column, width) in widths.iter().map(|width| width - gap).enumerate() {
             let is_name = has_names && column == 0;
             let is_long = self.is_long(column);
-            let least = size_ranges[column].0;
+            let minimum = size_ranges[column].0;
             let (across, style) = if is_name {
-                (0.0, quiet)
+                (0.0, muted)
             } else {
-                (0.5, quiet.centered())
+                (0.5, muted.centered())
             };
             let heading = Rect::new(left, head.y, width, head.height);
             items::fitted_text(
@@ -349,7 +352,7 @@ impl Sheet {
             let mut top = body.y + gap / 2.0;
             for (row, height) in self.rows[first..].iter().zip(&heights) {
                 let margin = if is_long {
-                    (width - least).clamp(0.0, 2.0 * gap) / 2.0
+                    (width - minimum).clamp(0.0, 2.0 * gap) / 2.0
                 } else {
                     0.0
                 };
@@ -370,7 +373,7 @@ impl Sheet {
         if !self.title.is_empty() {
             sentences.push(format!("{}.", self.title));
         }
-        for (words, tone) in &self.key.0 {
+        for (text, tone) in &self.key.0 {
             let cells = self
                 .rows
                 .iter()
@@ -378,9 +381,9 @@ impl Sheet {
                 .filter(|cell| colour(cell) == *tone);
             let cells: Vec<_> = cells.map(|cell| item::describe(cell)).collect();
             let colon = if cells.is_empty() { "" } else { ": " };
-            sentences.push(format!("{words}{colon}{}.", cells.join(", ")));
+            sentences.push(format!("{text}{colon}{}.", cells.join(", ")));
         }
-        let is_left = |cell: &Cell| {
+        let is_unlisted = |cell: &Cell| {
             !cell.is_empty() && self.key.0.iter().all(|entry| entry.1 != colour(cell))
         };
         for row in &self.rows {
@@ -388,7 +391,7 @@ impl Sheet {
                 .headings
                 .iter()
                 .zip(row)
-                .filter(|(_, cell)| is_left(cell));
+                .filter(|(_, cell)| is_unlisted(cell));
             let cells: Vec<_> = cells
                 .map(|(heading, cell)| {
                     format!("{heading} {}", item::describe(cell))

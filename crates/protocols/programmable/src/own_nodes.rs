@@ -158,7 +158,7 @@ fn extra_field(response: &Body, settings: &Settings) -> Option<String> {
 }
 
 /// The entries of `node.state` that are numbers or collections, as metrics such as `n1:votes`.
-fn own_numbers(run: &Scene<OwnNodes>) -> Vec<(Label, f64)> {
+fn state_metrics(run: &Scene<OwnNodes>) -> Vec<(Label, f64)> {
     let of_node = |id: NodeId| {
         let numbers = run.node(id).state().iter().filter_map(|(name, value)| {
             let number = match value {
@@ -220,7 +220,7 @@ impl System for OwnNodes {
         /// Messages dropped.
         "messages_lost" = run.counts().dropped;
 
-        for (name, value) in (own_numbers(run)) {
+        for (name, value) in (state_metrics(run)) {
             /// An entry of node.state: its value if it is a number, or the length of a list or
             /// dictionary.
             "state.<name>" = value;

@@ -5,9 +5,9 @@ use faultline_runtime::{Latest, Scene, System};
 use faultline_sim::{NodeId, Time};
 
 /// A longer list of receivers is counted instead.
-const LISTED: usize = 3;
+const RECEIVERS_LISTED_MAX: usize = 3;
 
-/// A program's own words, short enough for a sentence.
+/// Quotes a program's text, shortened to fit into a sentence.
 pub fn quoted(words: &str) -> String {
     format!("“{}”", shortened(words.trim_end_matches('.'), 50))
 }
@@ -47,7 +47,7 @@ pub fn sent<'a, S: System>(
             }
         }
         let receivers = match receivers.len() {
-            ..=LISTED => listed(receivers, "and"),
+            ..=RECEIVERS_LISTED_MAX => listed(receivers, "and"),
             many => format!("{many} nodes"),
         };
         let (at, from, kind) = sending;

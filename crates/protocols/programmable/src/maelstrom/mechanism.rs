@@ -1,5 +1,5 @@
-//! Clients, nodes and services in three columns, beside what each of them holds. The nodes of
-//! a large cluster stand in a grid, without their clients.
+//! Draws clients, nodes and services in three columns, beside a panel with the state of each node
+//! and service. The nodes of a large cluster stand in a grid, without their clients.
 
 use std::rc::Rc;
 
@@ -17,21 +17,21 @@ use crate::host::process::{Node, Timer};
 use crate::host::settings::{Cables, Role};
 use crate::host::stage::{self, style};
 
-/// No more of a holder's values than this are prepared for the panel.
+/// The most values of one node or service that are prepared for the panel.
 const VALUES_MAX: usize = 12;
 /// The most nodes that fit in a column.
-const COLUMN_MAX: usize = 9;
+const NODES_PER_COLUMN_MAX: usize = 9;
 
 struct Columns {
     nodes: usize,
     /// How many nodes stand side by side, if they are in a grid.
     grid: Option<usize>,
     services: usize,
-    holders: Vec<Holder>,
+    states: Vec<NodeState>,
 }
 
 /// A node or service with its state.
-struct Holder {
+struct NodeState {
     name: Label,
     tone: Tone,
     /// Each value with its name, from the fullest wording to the shortest.
@@ -39,7 +39,7 @@ struct Holder {
     count: usize,
 }
 
-impl Holder {
+impl NodeState {
     fn add(&mut self, name: &str, value: &Datum) {
         self.count += 1;
         if self.values.len() < VALUES_MAX {
@@ -54,8 +54,8 @@ impl Holder {
         }
     }
 
-    /// A dictionary gets a line for each entry.
-    fn unfold(&mut self, name: &str, value: &Datum) {
+    /// Adds a value. A dictionary gets a line for each entry.
+    fn add_entries(&mut self, name: &str, value: &Datum) {
         match value {
             Datum::Dict(entries) if !entries.is_empty() => {
                 for (key, value) in entries {
@@ -67,8 +67,8 @@ impl Holder {
     }
 }
 
-fn holder(run: &Scene<Maelstrom>, id: NodeId) -> Option<Holder> {
-    let mut holder = Holder {
+fn node_state(run: &Scene<Maelstrom>, id: NodeId) -> Option<NodeState> {
+    let mut state = NodeState {
         name: run.name(id),
         tone: if run.is_down(id) {
             Tone::Bad
@@ -87,23 +87,23 @@ fn holder(run: &Scene<Maelstrom>, id: NodeId) -> Option<Holder> {
                 Rc::clone(&server.handlers.state)
             };
             for (name, value) in disk.entries.iter().chain(memory.iter()) {
-                holder.unfold(&displayed(name), &readable(value));
+                state.add_entries(&displayed(name), &readable(value));
             }
         }
         Node::Service(service) if run.system.judge.used[*service as usize] => {
             for (key, value) in disk.store.contents(*service) {
-                holder.unfold(&key, &value);
+                state.add_entries(&key, &value);
             }
         }
         _ => return None,
     }
-    Some(holder)
+    Some(state)
 }
 
 pub fn view(run: &Scene<Maelstrom>) -> (Topology, Mechanism) {
     let settings = run.config();
     let nodes = settings.nodes as usize;
-    let is_large = nodes > COLUMN_MAX;
+    let is_large = nodes > NODES_PER_COLUMN_MAX;
     let node = |id| {
         let kind = match settings.role(id) {
             Role::Server => NodeKind::Server,
@@ -133,12 +133,12 @@ pub fn view(run: &Scene<Maelstrom>) -> (Topology, Mechanism) {
             Role::Service(_) => false,
         })
         .build();
-    let holders: Vec<_> = run.ids().filter_map(|id| holder(run, id)).collect();
+    let states: Vec<_> = run.ids().filter_map(|id| node_state(run, id)).collect();
     let columns = Columns {
         nodes,
         grid: is_large.then(|| settings.side() as usize),
-        services: holders.len() - nodes,
-        holders,
+        services: states.len() - nodes,
+        states,
     };
     (cluster, Mechanism::new(columns))
 }
@@ -186,13 +186,13 @@ impl Columns {
         layout
     }
 
-    /// Divides the panel's lines among the holders: one each, and the rest round robin.
-    fn share(&self, room: usize) -> Vec<usize> {
-        let mut lines = vec![1; self.holders.len().min(room)];
-        let mut spare = room - lines.len();
+    /// Divides the panel's lines among the nodes and services: one each, and the rest round robin.
+    fn allocate_lines(&self, available: usize) -> Vec<usize> {
+        let mut lines = vec![1; self.states.len().min(available)];
+        let mut spare = available - lines.len();
         for round in 1..VALUES_MAX {
-            for (holder, lines) in self.holders.iter().zip(&mut lines).rev() {
-                if spare > 0 && holder.values.len() > round {
+            for (state, lines) in self.states.iter().zip(&mut lines).rev() {
+                if spare > 0 && state.values.len() > round {
                     *lines += 1;
                     spare -= 1;
                 }
@@ -205,9 +205,9 @@ impl Columns {
         pen.reserve(rect);
         let unit = pen.unit;
         let style = pen.small(Tone::Ink);
-        let quiet = pen.small(Tone::Muted);
+        let muted = pen.small(Tone::Muted);
         let inner = rect.inset(unit * 0.5, unit * 0.2);
-        let lines = self.share((inner.height / (style.size * 1.3)) as usize);
+        let lines = self.allocate_lines((inner.height / (style.size * 1.3)) as usize);
         let total = lines.iter().sum::<usize>() as f32;
         let pitch = (inner.height / total).min(unit * 1.6);
         let gap = ((inner.height - pitch * total) / lines.len() as f32).min(unit * 0.8);
@@ -220,24 +220,24 @@ impl Columns {
             _ => 3.7,
         };
         let x = inner.x + unit * indent;
-        for (holder, lines) in self.holders.iter().zip(lines) {
-            let name = pen.small(holder.tone).bold();
-            pen.text(&holder.name, Point::new(inner.x, y), name);
-            if holder.values.is_empty() {
-                pen.text("no state", Point::new(x, y), quiet);
+        for (state, lines) in self.states.iter().zip(lines) {
+            let name = pen.small(state.tone).bold();
+            pen.text(&state.name, Point::new(inner.x, y), name);
+            if state.values.is_empty() {
+                pen.text("no state", Point::new(x, y), muted);
                 y += pitch;
             }
-            for (line, wordings) in holder.values.iter().enumerate().take(lines) {
+            for (line, wordings) in state.values.iter().enumerate().take(lines) {
                 let mut width = inner.right() - x;
-                if line + 1 == lines && holder.count > lines {
-                    let more = format!("+{}", holder.count - lines);
-                    pen.text(&more, Point::new(inner.right(), y), quiet.right());
-                    width -= quiet.width(&more) + unit * 0.5;
+                if line + 1 == lines && state.count > lines {
+                    let more = format!("+{}", state.count - lines);
+                    pen.text(&more, Point::new(inner.right(), y), muted.right());
+                    width -= muted.width(&more) + unit * 0.5;
                 }
                 let shorter = (4..80).rev().map(|chars| shortened(&wordings[2], chars));
                 let mut all = wordings.iter().cloned().chain(shorter);
-                if let Some(words) = all.find(|words| style.width(words) <= width) {
-                    pen.text(&words, Point::new(x, y), style);
+                if let Some(text) = all.find(|text| style.width(text) <= width) {
+                    pen.text(&text, Point::new(x, y), style);
                 }
                 y += pitch;
             }
@@ -249,11 +249,11 @@ impl Columns {
 impl Diagram for Columns {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         pen.legend(cluster);
-        let whole = pen.area;
-        let (area, panel) = if whole.width < whole.height * 1.5 {
-            whole.split_bottom(whole.height * 0.4)
+        let bounds = pen.area;
+        let (area, panel) = if bounds.width < bounds.height * 1.5 {
+            bounds.split_bottom(bounds.height * 0.4)
         } else {
-            whole.split_right(whole.width * 0.38)
+            bounds.split_right(bounds.width * 0.38)
         };
         let layout = match self.grid {
             Some(columns) => stage::with_services(cluster, self.nodes, area, pen, &|servers| {
@@ -266,14 +266,11 @@ impl Diagram for Columns {
     }
 
     fn describe(&self) -> Vec<String> {
-        let holders = self
-            .holders
-            .iter()
-            .filter(|holder| !holder.values.is_empty());
-        let sentence = |holder: &Holder| {
-            let values: Vec<&str> = holder.values.iter().map(|wordings| &*wordings[0]).collect();
-            format!("{} holds {}.", holder.name, values.join("; "))
+        let states = self.states.iter().filter(|state| !state.values.is_empty());
+        let sentence = |state: &NodeState| {
+            let values: Vec<&str> = state.values.iter().map(|wordings| &*wordings[0]).collect();
+            format!("{} holds {}.", state.name, values.join("; "))
         };
-        holders.map(sentence).collect()
+        states.map(sentence).collect()
     }
 }

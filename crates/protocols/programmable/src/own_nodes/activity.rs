@@ -19,7 +19,7 @@ use crate::host::workload::Workload;
 pub const LANES_MAX: usize = 8;
 
 /// Searching the nodes' state for values is slow, so it is done once in this many nanoseconds.
-const SAMPLE_EVERY: u64 = 50_000_000;
+const SAMPLE_INTERVAL_NS: u64 = 50_000_000;
 
 #[derive(Clone, Debug)]
 pub struct Message {
@@ -49,7 +49,7 @@ pub struct Activity {
 impl Activity {
     pub fn observe(&mut self, world: &World<Node<OwnNodes>>, judge: &Judge, replicas: &Replicas) {
         let now = world.now();
-        let sample = |time: Time| time.as_nanos() / SAMPLE_EVERY;
+        let sample = |time: Time| time.as_nanos() / SAMPLE_INTERVAL_NS;
         match world.config().workload {
             Workload::GCounter => self.acknowledged.record(now, replicas.added as f64),
             // Sample after the last event of each interval, so that a change does not have to wait
@@ -58,9 +58,9 @@ impl Activity {
                 let missing = Knowledge::in_world(world, replicas)
                     .missing(replicas)
                     .count();
-                let all = replicas.acknowledged().count();
-                self.everywhere.record(now, (all - missing) as f64);
-                self.acknowledged.record(now, all as f64);
+                let total = replicas.acknowledged().count();
+                self.everywhere.record(now, (total - missing) as f64);
+                self.acknowledged.record(now, total as f64);
                 self.traffic.record(now, judge.server_messages as f64);
             }
             _ => {}

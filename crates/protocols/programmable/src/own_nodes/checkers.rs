@@ -43,18 +43,18 @@ checkers![
         name: "responds",
         help: "A node that stays up answers every request that reaches it, without an error, \
                within `limit` seconds.",
-        check: |lab, limit| unless_storm(lab, availability::responds(lab, limit)),
+        check: |lab, limit| explain_by_storm(lab, availability::responds(lab, limit)),
     },
     Checker {
         name: "available",
         help: "Every request that is sent `limit` seconds or more after the last fault or repair \
                succeeds, if its node is up and can reach a majority.",
-        check: |lab, limit| unless_storm(lab, availability::available(lab, limit)),
+        check: |lab, limit| explain_by_storm(lab, availability::available(lab, limit)),
     },
     Checker {
         name: "converges",
         help: "Every node's final read has every acknowledged value or addition.",
-        check: |lab, _| unless_storm(lab, converges(lab)),
+        check: |lab, _| explain_by_storm(lab, converges(lab)),
     },
     Checker {
         name: "no-storm",
@@ -115,7 +115,7 @@ checkers![
     Checker {
         name: "orders-arrive",
         help: "`limit` different orders reach the server n4.",
-        check: |lab, limit| unless_storm(lab, orders::orders_arrive(lab, limit)),
+        check: |lab, limit| explain_by_storm(lab, orders::orders_arrive(lab, limit)),
     },
     Checker {
         name: "orders-sent",
@@ -130,28 +130,28 @@ checkers![
     },
 ];
 
-type Checked = Result<(), Breach>;
+type CheckResult = Result<(), Breach>;
 
-fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> Checked {
-    let Some((finding, place)) = judge
+fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> CheckResult {
+    let Some((finding, index)) = judge
         .mistake(category)
         .and_then(|finding| Some((finding, finding.blamed?)))
     else {
         return Ok(());
     };
-    let request = &judge.history[place];
+    let request = &judge.history[index];
     let settings = &judge.settings;
     let node = settings.name(request.responder);
     let kind = request.body.kind();
     let at = request.end.unwrap_or(request.start);
-    let mut found = Wording::of(finding, judge).sentence.to_string();
+    let mut text = Wording::of(finding, judge).sentence.to_string();
     // A text that is passed to `reply` without a name becomes the response's type.
     if let (Outcome::Invalid(response, _), "echo" | "generate") = (&request.outcome, kind)
         && let Some(field) = settings.workload.field(kind).map(|field| field.name)
         && response.kind() != format!("{kind}_ok")
         && response.get(field).is_none()
     {
-        found = format!(
+        text = format!(
             "{node}'s response has the type {:?} instead of {kind}_ok. The second \
              argument of reply() sets the type. To send a field, name it: \
              self.reply(msg, {field}=...).",
@@ -167,15 +167,15 @@ fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> Checked {
     let is_incorrect = category == Category::Incorrect;
     if is_incorrect
         && settings.workload == Workload::UniqueIds
-        && let Some(other) = finding.requests.iter().find(|other| **other != place)
+        && let Some(other) = finding.requests.iter().find(|other| **other != index)
         && let Some((first, _)) = judge.history[*other].replied
     {
-        found += &format!(
+        text += &format!(
             " The other response with that ID was sent at {}.",
             seconds(first)
         );
     }
-    let breach = at_request(Breach::new(found).at(at).on_line(line), lab, request);
+    let breach = at_request(Breach::new(text).at(at).on_line(line), lab, request);
     Err(match settings.workload {
         Workload::GCounter if is_incorrect => {
             counter::at_excess(breach, lab, request.responder, at)
@@ -184,7 +184,7 @@ fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> Checked {
     })
 }
 
-fn valid_responses(lab: &Lab) -> Checked {
+fn valid_responses(lab: &Lab) -> CheckResult {
     no_mistake(
         lab,
         &lab.scene::<OwnNodes>().system.judge,
@@ -192,7 +192,7 @@ fn valid_responses(lab: &Lab) -> Checked {
     )
 }
 
-fn correct_responses(lab: &Lab) -> Checked {
+fn correct_responses(lab: &Lab) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     match run.config().workload {
         Workload::LinKv => Ok(()),
@@ -200,7 +200,7 @@ fn correct_responses(lab: &Lab) -> Checked {
     }
 }
 
-fn linearizable(lab: &Lab, _: f64) -> Checked {
+fn linearizable(lab: &Lab, _: f64) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     let mut judge = run.system.judge.clone();
     // The judge waits until all clients are done, which a fault can prevent.
@@ -214,18 +214,18 @@ fn linearizable(lab: &Lab, _: f64) -> Checked {
     }
 }
 
-fn converges(lab: &Lab) -> Checked {
+fn converges(lab: &Lab) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     let judge = &run.system.judge;
     let settings = run.config();
     if let Some(node) = run.system.silent {
         let name = run.name(node);
         let at = settings.final_reads();
-        let found = format!(
+        let text = format!(
             "The final read from {name} at {} did not succeed.",
             seconds(at)
         );
-        let breach = Breach::new(found).at(at).on_node(node);
+        let breach = Breach::new(text).at(at).on_node(node);
         let mut requests = judge.history.iter();
         return Err(
             match requests.find(|request| request.is_final && request.node == node) {
@@ -245,13 +245,13 @@ fn converges(lab: &Lab) -> Checked {
     }
 }
 
-fn no_storm(lab: &Lab) -> Checked {
+fn no_storm(lab: &Lab) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     let Some(storm) = run.system.judge.mistake(Category::Storm) else {
         return Ok(());
     };
     let at = storm.at.unwrap_or(run.now());
-    let mut found = format!(
+    let mut text = format!(
         "By {}, {} had sent more than {} messages in one second, so the lab stopped it from \
          sending.",
         seconds(at),
@@ -265,9 +265,9 @@ fn no_storm(lab: &Lab) -> Checked {
     {
         let kind = message.kind();
         let to = run.name(message.to);
-        found += &format!(" It sent the same {kind} message to {to} {times} times.");
+        text += &format!(" It sent the same {kind} message to {to} {times} times.");
     }
-    Err(Breach::new(found)
+    Err(Breach::new(text)
         .at(at)
         .on_node(storm.node)
         .on_line(storm.line))
@@ -275,8 +275,8 @@ fn no_storm(lab: &Lab) -> Checked {
 
 /// Adds a message storm, if there was one, to a failed check as its likely cause. A storm silences
 /// its node, which explains whatever fails to happen afterwards.
-fn unless_storm(lab: &Lab, checked: Checked) -> Checked {
-    checked.map_err(|violation| match no_storm(lab) {
+fn explain_by_storm(lab: &Lab, result: CheckResult) -> CheckResult {
+    result.map_err(|violation| match no_storm(lab) {
         Ok(()) => violation,
         Err(storm) => Breach {
             found: format!(

@@ -1,4 +1,4 @@
-//! The lab's own commands, with which a schedule can be aimed at one mistake.
+//! The lab's own commands, with which a test's schedule can provoke one particular mistake.
 
 use faultline_runtime::code::Datum;
 use faultline_runtime::commands::{Names, Words};
@@ -29,14 +29,14 @@ pub const PEER_DUPLICATION: CommandSpec = CommandSpec {
     help: "Like duplication, but spares the messages to and from clients.",
 };
 
-type Read = Result<OwnCommand<OwnNodes>, CommandError>;
+type ParsedCommand = Result<OwnCommand<OwnNodes>, CommandError>;
 
-fn misused(spec: &CommandSpec) -> CommandError {
+fn usage_error(spec: &CommandSpec) -> CommandError {
     CommandError(format!("use {}. {}", spec.usage, spec.help))
 }
 
 /// `tell n1 add delta=3`: the user gives a node a message.
-pub fn tell(words: &Words, names: Names) -> Read {
+pub fn tell(words: &Words, names: Names) -> ParsedCommand {
     let usage = || CommandError("use tell <node> <type>, with fields such as value=3".into());
     let mut parts = words.rest().split_whitespace();
     let node = names.node(parts.next().ok_or_else(usage)?)?;
@@ -63,53 +63,53 @@ pub fn tell(words: &Words, names: Names) -> Read {
     }))
 }
 
-pub fn ask(words: &Words, names: Names) -> Read {
+pub fn ask(words: &Words, names: Names) -> ParsedCommand {
     let parts: Vec<_> = words.rest().split_whitespace().collect();
     let (client, server, key, value) = match parts[..] {
         [client, server, "read", key] => (client, server, key, None),
         [client, server, "write", key, value] => (client, server, key, Some(value)),
-        _ => return Err(misused(&ASK)),
+        _ => return Err(usage_error(&ASK)),
     };
     let client = names.node(client)?;
     let server = names.node(server)?;
     let key = match key {
         "x" => 0,
         "y" => 1,
-        _ => return Err(misused(&ASK)),
+        _ => return Err(usage_error(&ASK)),
     };
     let request = match value {
         None => register::read(key),
-        Some(value) => register::write(key, value.parse().map_err(|_| misused(&ASK))?),
+        Some(value) => register::write(key, value.parse().map_err(|_| usage_error(&ASK))?),
     };
-    let order = request.with("server", Datum::Int(server.0.into()));
+    let command = request.with("server", Datum::Int(server.0.into()));
     let text = format!("ask {}", parts.join(" "));
     Ok(OwnCommand::new(text, move |run: &mut Scene<OwnNodes>| {
         let settings = run.config();
         let nodes = settings.nodes;
         if settings.workload != Workload::LinKv || !settings.is_client(client) || server.0 >= nodes
         {
-            let why = "ask needs the lin-kv workload, and a client's name before a node's";
-            return Err(CommandError(why.into()));
+            let reason = "ask needs the lin-kv workload, and a client's name before a node's";
+            return Err(CommandError(reason.into()));
         }
-        run.ask(client, order.clone())
+        run.ask(client, command.clone())
     }))
 }
 
 /// The server and the request that [`ask`] has passed to a client.
-pub fn ordered(order: &Body, settings: &Settings) -> Option<(NodeId, Body)> {
-    let server = order.number("server")?;
-    let key = order.number("key")?;
-    let request = match order.number("value") {
+pub fn ordered(command: &Body, settings: &Settings) -> Option<(NodeId, Body)> {
+    let server = command.number("server")?;
+    let key = command.number("key")?;
+    let request = match command.number("value") {
         Some(value) => register::write(key, value),
         None => register::read(key),
     };
     (settings.workload == Workload::LinKv).then(|| (settings.server_of(server as u32), request))
 }
 
-pub fn peer_duplication(words: &Words) -> Read {
+pub fn peer_duplication(words: &Words) -> ParsedCommand {
     let percent = number::read(words.rest()).filter(|percent| (0.0..=100.0).contains(percent));
     let change = LinkChange {
-        duplicate_percent: Some(percent.ok_or_else(|| misused(&PEER_DUPLICATION))?),
+        duplicate_percent: Some(percent.ok_or_else(|| usage_error(&PEER_DUPLICATION))?),
         ..LinkChange::default()
     };
     let text = format!("peer-duplication {}", words.rest());

@@ -1,4 +1,4 @@
-//! Noticing that a program uses the network as a star.
+//! Detects that a program uses the network as a star, with one node as the hub.
 
 use faultline_sim::NodeId;
 

@@ -1,4 +1,4 @@
-//! The results that give each node a lane: its messages, or its responses.
+//! The charts that give each node a lane, which shows its messages or its responses.
 
 use std::rc::Rc;
 
@@ -17,11 +17,11 @@ use crate::host::message::plain;
 use crate::host::workload::register::letter;
 
 /// The length of the time axis, as a multiple of the message latency.
-const SHOWN_LATENCIES: f64 = 30.0;
+const AXIS_LATENCIES: f64 = 30.0;
 /// How many responses of each node the time axis has room for.
-const SHOWN_RESPONSES: f64 = 6.0;
-/// The most characters of a chip.
-const WORDS_MAX: usize = 24;
+const AXIS_RESPONSES: f64 = 6.0;
+/// The maximum length of an event's label, in characters.
+const LABEL_CHARS_MAX: usize = 24;
 
 /// A chart of every message, with the nodes' log lines and the failed requests.
 pub fn messages(run: &Scene<OwnNodes>) -> Chart {
@@ -29,16 +29,16 @@ pub fn messages(run: &Scene<OwnNodes>) -> Chart {
     let activity = &run.system.activity;
     // Each client stands above its node.
     let with_client = |id: NodeId| [NodeId(settings.nodes + id.0), id];
-    let mut shown: Vec<NodeId> = run.config().servers().flat_map(with_client).collect();
-    shown.retain(|id| id.0 < settings.nodes + settings.clients);
-    let services = run.ids().skip(shown.len()).zip(run.system.judge.used);
-    shown.extend(services.filter_map(|(id, is_used)| is_used.then_some(id)));
-    let lane = |id: NodeId| shown.iter().position(|other| *other == id).unwrap_or(0);
+    let mut nodes: Vec<NodeId> = run.config().servers().flat_map(with_client).collect();
+    nodes.retain(|id| id.0 < settings.nodes + settings.clients);
+    let services = run.ids().skip(nodes.len()).zip(run.system.judge.used);
+    nodes.extend(services.filter_map(|(id, is_used)| is_used.then_some(id)));
+    let lane = |id: NodeId| nodes.iter().position(|other| *other == id).unwrap_or(0);
 
     let mut events = Vec::new();
     let mut arrows = Vec::new();
     for (sent, message) in activity.messages.iter() {
-        let arrives = message.arrived.or_else(|| due(run, message));
+        let arrives = message.arrived.or_else(|| arrival_time(run, message));
         let end = arrives.unwrap_or(*sent + settings.latency);
         let has_client = settings.is_client(message.from.max(message.to));
         let tone = Tone::Series(has_client.into());
@@ -53,7 +53,7 @@ pub fn messages(run: &Scene<OwnNodes>) -> Chart {
             message.body.kind(),
             message.body.get("echo"),
         ) {
-            events.push(moment(lane(message.to), at, &plain(text), tone));
+            events.push(labelled_event(lane(message.to), at, &plain(text), tone));
         }
     }
     for (at, request) in run
@@ -62,10 +62,10 @@ pub fn messages(run: &Scene<OwnNodes>) -> Chart {
         .recent()
         .filter(|(_, request)| !request.is_ok())
     {
-        events.push(moment(lane(request.client), at, "", Tone::Bad));
+        events.push(labelled_event(lane(request.client), at, "", Tone::Bad));
     }
     for (at, (node, text)) in run.system.judge.lines.iter() {
-        events.push(moment(lane(*node), *at, text, Tone::Muted));
+        events.push(labelled_event(lane(*node), *at, text, Tone::Muted));
     }
     let times = events
         .iter()
@@ -74,9 +74,9 @@ pub fn messages(run: &Scene<OwnNodes>) -> Chart {
     let window = window(
         run,
         times.fold(0.0, f64::max),
-        settings.latency.scaled(SHOWN_LATENCIES),
+        settings.latency.scaled(AXIS_LATENCIES),
     );
-    draw(run, "Messages over time", &shown, window, events, arrows)
+    draw(run, "Messages over time", &nodes, window, events, arrows)
 }
 
 /// A chart of each node's responses, with wrong ones drawn as failures.
@@ -89,9 +89,9 @@ pub fn responses(run: &Scene<OwnNodes>, title: &str) -> Chart {
     let blamed = judge
         .mistake(Category::Incorrect)
         .and_then(|finding| finding.blamed);
-    for (end, place) in judge.completed.iter() {
-        let request = &judge.history[*place];
-        let Some(mut words) = in_words(request) else {
+    for (end, index) in judge.completed.iter() {
+        let request = &judge.history[*index];
+        let Some(mut label) = response_label(request) else {
             continue;
         };
         // Assume that the node answered halfway between the request and its response.
@@ -100,43 +100,47 @@ pub fn responses(run: &Scene<OwnNodes>, title: &str) -> Chart {
         let mut is_wrong =
             !request.is_ok() || id.is_some_and(|id| judge.ledger.ids.is_repeated(id));
         last = at.as_secs_f64();
-        if id.is_none() && blamed == Some(*place) {
+        if id.is_none() && blamed == Some(*index) {
             // The verdict names this client.
-            words = format!("{}: {words}", run.name(request.client));
+            label = format!("{}: {label}", run.name(request.client));
             is_wrong = true;
             unexplained = Some(last);
         }
         let tone = if is_wrong { Tone::Bad } else { Tone::Muted };
-        events.push(moment(request.node.index(), at, &words, tone));
+        events.push(labelled_event(request.node.index(), at, &label, tone));
     }
-    let seconds = SHOWN_RESPONSES * f64::from(settings.nodes) / f64::from(settings.rate);
+    let seconds = AXIS_RESPONSES * f64::from(settings.nodes) / f64::from(settings.rate);
     let window = window(
         run,
         unexplained.unwrap_or(last),
         Span::from_secs(1).scaled(seconds),
     );
-    let shown: Vec<NodeId> = run.config().servers().collect();
-    draw(run, title, &shown, window, events, Vec::new())
+    let nodes: Vec<NodeId> = run.config().servers().collect();
+    draw(run, title, &nodes, window, events, Vec::new())
 }
 
-/// The visible range of time. It follows the run, but stops scrolling while the moment `kept` is
+/// The visible range of time. It follows the run, but stops scrolling while the moment `focus` is
 /// still well in view.
-fn window(run: &Scene<OwnNodes>, kept: f64, length: Span) -> (f64, f64) {
+fn window(run: &Scene<OwnNodes>, focus: f64, length: Span) -> (f64, f64) {
     let length = length.as_secs_f64();
-    let end = run.now().as_secs_f64().min(kept + length / 3.0).max(length);
+    let end = run
+        .now()
+        .as_secs_f64()
+        .min(focus + length / 3.0)
+        .max(length);
     (end - length, end)
 }
 
 fn draw(
     run: &Scene<OwnNodes>,
     title: &str,
-    shown: &[NodeId],
+    nodes: &[NodeId],
     window: (f64, f64),
     events: Vec<Event<Caption>>,
     arrows: Vec<Arrow>,
 ) -> Chart {
     let diagram = LaneDiagram {
-        lanes: shown.iter().map(|id| Lane::new(&*run.name(*id))).collect(),
+        lanes: nodes.iter().map(|id| Lane::new(&*run.name(*id))).collect(),
         events,
         arrows,
     };
@@ -144,9 +148,9 @@ fn draw(
     run.mark_faults(diagram.chart(title, window, now, Annotations::default()))
 }
 
-fn moment(lane: usize, at: Time, words: &str, tone: Tone) -> Event<Caption> {
+fn labelled_event(lane: usize, at: Time, label: &str, tone: Tone) -> Event<Caption> {
     let caption = Caption {
-        words: shortened(words, WORDS_MAX),
+        words: shortened(label, LABEL_CHARS_MAX),
         tone,
         is_solid: true,
     };
@@ -154,7 +158,7 @@ fn moment(lane: usize, at: Time, words: &str, tone: Tone) -> Event<Caption> {
 }
 
 /// When a message that is still in flight will arrive.
-fn due(run: &Scene<OwnNodes>, message: &Message) -> Option<Time> {
+fn arrival_time(run: &Scene<OwnNodes>, message: &Message) -> Option<Time> {
     let flight = run.in_flight().find(|flight| {
         (flight.from, flight.to) == (message.from, message.to)
             && Rc::ptr_eq(&flight.message.0, &message.body.0)
@@ -163,7 +167,7 @@ fn due(run: &Scene<OwnNodes>, message: &Message) -> Option<Time> {
 }
 
 /// A response in as few words as possible. A failure gets an empty text, which is drawn as a cross.
-fn in_words(request: &Request) -> Option<String> {
+fn response_label(request: &Request) -> Option<String> {
     let Some(response) = request.outcome.response() else {
         return Some(String::new());
     };

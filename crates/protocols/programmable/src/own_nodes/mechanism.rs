@@ -1,4 +1,5 @@
-//! The learner's nodes at work: their messages, timers and state, and the clients that call them.
+//! The diagram of the learner's nodes: their messages, timers and state, and the clients that call
+//! them.
 
 mod layout;
 mod spread;
@@ -29,8 +30,9 @@ use crate::host::workload::Workload;
 use spread::Spread;
 use state::Field;
 
-/// The colour of the value that is followed, or else of all traffic between nodes.
-const BLUE: Tone = Tone::Series(0);
+/// The colour (blue) of the broadcast value whose spread is shown, or else of all traffic between
+/// nodes.
+const HIGHLIGHT: Tone = Tone::Series(0);
 /// Up to this many requests a second, playback slows down for every message.
 const NOTABLE_RATE_MAX: u32 = 5;
 
@@ -116,7 +118,11 @@ fn node(run: &Scene<OwnNodes>, id: NodeId, has_value: bool) -> TopologyNode {
     };
     let leads = super::roles::leads(run, id);
     TopologyNode {
-        tone: if leads || has_value { BLUE } else { Tone::Ink },
+        tone: if leads || has_value {
+            HIGHLIGHT
+        } else {
+            Tone::Ink
+        },
         filled: has_value,
         lead: leads,
         role: if leads { "Leader" } else { "" }.into(),
@@ -182,7 +188,7 @@ fn payload(body: &Body) -> Option<(&str, String)> {
 fn totals(run: &Scene<OwnNodes>) -> Caption {
     let judge = &run.system.judge;
     let counts = run.counts();
-    let (noun, good, bad) = match run.config().clients {
+    let (noun, succeeded, failed) = match run.config().clients {
         0 => (
             "Messages",
             format!("{} delivered", grouped(counts.delivered)),
@@ -194,8 +200,8 @@ fn totals(run: &Scene<OwnNodes>) -> Caption {
             format!("{} failed", grouped(judge.failed)),
         ),
     };
-    let full = format!("{noun} so far: {good}, {bad}.");
-    Caption::new(full, format!("{good}, {bad}"), Tone::Ink)
+    let full = format!("{noun} so far: {succeeded}, {failed}.");
+    Caption::new(full, format!("{succeeded}, {failed}"), Tone::Ink)
 }
 
 impl Lab {
@@ -207,7 +213,7 @@ impl Lab {
         for (id, node) in (0..).zip(&mut cluster.nodes[..self.nodes]) {
             node.filled = followed.has(NodeId(id));
             node.tone = if node.filled || node.lead {
-                BLUE
+                HIGHLIGHT
             } else {
                 Tone::Ink
             };
@@ -219,7 +225,7 @@ impl Lab {
             };
             if let Some((_, body)) = self.gossip.iter().find(|(known, _)| *known == id) {
                 message.tone = if mentions(body, followed.value) {
-                    BLUE
+                    HIGHLIGHT
                 } else {
                     Tone::Muted
                 };

@@ -91,7 +91,7 @@ fn partition_note(run: &Scene<OwnNodes>) -> Block {
     let flights: Vec<_> = flights.collect();
     let is_on_its_way = |value| flights.iter().any(|flight| mentions(flight.message, value));
     let mut missing = known.missing(&run.system.replicas);
-    let fate = if run.now().since(run.system.judge.last_fault) < Span::from_secs(2) {
+    let explanation = if run.now().since(run.system.judge.last_fault) < Span::from_secs(2) {
         // It is too early to tell whether they are lost or late, and a lesson may be asking the
         // learner just that.
 
@@ -102,7 +102,7 @@ fn partition_note(run: &Scene<OwnNodes>) -> Block {
         "The missing values stay lost unless a node resends them."
     };
     let meaning = "A partition splits the network and drops the messages between its sides. ";
-    text(meaning).quiet().and(fate).strong()
+    text(meaning).quiet().and(explanation).strong()
 }
 
 /// The total that each replica last returned to a client, against the true total.
@@ -119,12 +119,12 @@ fn counter(run: &Scene<OwnNodes>) -> Chart {
     );
     let mut chart = window.chart(run, axis).line(added.theory());
     for node in run.config().servers() {
-        let own = run
+        let node_reads = run
             .system
             .judge
             .recent()
             .filter(|(_, request)| request.node == node && request.body.kind() == "read");
-        let reads = own.filter_map(|(at, request)| {
+        let reads = node_reads.filter_map(|(at, request)| {
             Some((at.as_secs_f64(), int(request.result("value")?)? as f64))
         });
         let mut reads: Vec<_> = reads.collect();
@@ -143,7 +143,9 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
     let settings = run.config();
     let replicas = &run.system.replicas;
     let (passed, wording) = run.system.verdict();
-    let of = |count: u64, all: u64| figure(format!("{} of {}", grouped(count), grouped(all)));
+    let ratio = |count: u64, total_count: u64| {
+        figure(format!("{} of {}", grouped(count), grouped(total_count)))
+    };
     let block = match settings.workload {
         _ if settings.clients == 0 => match run.counts().delivered {
             1 => figure("1").and("message delivered"),
@@ -155,22 +157,22 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
             let block = figure(format!("{messages:.decimals$}")).and("messages per request");
             match replicas.latency(0.5).as_millis_f64() {
                 0.0 => block,
-                half => block
-                    .and(format!("\n{half:.0} ms "))
+                median_ms => block
+                    .and(format!("\n{median_ms:.0} ms "))
                     .strong()
                     .and("median latency to reach every node"),
             }
         }
         Workload::Broadcast => {
             let missing = Knowledge::of(run).missing(replicas).count() as u64;
-            let all = replicas.acknowledged().count() as u64;
-            of(all - missing, all).and("values reached every node")
+            let total_count = replicas.acknowledged().count() as u64;
+            ratio(total_count - missing, total_count).and("values reached every node")
         }
         Workload::GCounter => figure(replicas.added.to_string()).and("added in total"),
         Workload::UniqueIds => figure(grouped(judge.succeeded)).and("IDs generated"),
         _ => {
             let block =
-                of(judge.succeeded, judge.succeeded + judge.failed).and("requests answered");
+                ratio(judge.succeeded, judge.succeeded + judge.failed).and("requests answered");
             // Mention open requests only for small echo runs, whose chart shows an arrow for a
             // request that is not counted yet.
             let is_open =

@@ -102,11 +102,11 @@ checkers![
     },
 ];
 
-type Checked = Result<(), Breach>;
+type CheckResult = Result<(), Breach>;
 
 /// Passes a failed check if the program does not have Raft's attributes, which an optional checker
 /// does not require.
-fn optional(lab: &Lab, attributes: Attributes, checked: Checked) -> Checked {
+fn optional(lab: &Lab, attributes: Attributes, checked: CheckResult) -> CheckResult {
     match checked {
         Err(_) if History::of(lab, attributes).is_err() => Ok(()),
         checked => checked,

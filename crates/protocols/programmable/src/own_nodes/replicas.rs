@@ -141,10 +141,14 @@ impl Replicas {
 
     /// The time within which this share of the acknowledged values reached every node.
     pub fn latency(&self, share: f64) -> Span {
-        let mut all: Vec<_> = self.acknowledged().map(Broadcast::latency).collect();
-        all.sort();
-        let place = (all.len() as f64 * share) as usize;
-        all.get(place).or(all.last()).copied().unwrap_or_default()
+        let mut latencies: Vec<_> = self.acknowledged().map(Broadcast::latency).collect();
+        latencies.sort();
+        let index = (latencies.len() as f64 * share) as usize;
+        latencies
+            .get(index)
+            .or(latencies.last())
+            .copied()
+            .unwrap_or_default()
     }
 
     /// The first value that is not in every node's latest read, and those nodes. One that was never

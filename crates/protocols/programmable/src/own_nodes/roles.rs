@@ -35,8 +35,8 @@ fn attribute<'a>(run: &'a Run, node: NodeId, name: &str) -> Option<&'a Datum> {
     entries.find_map(|(key, value)| is_text(key, name).then_some(value))
 }
 
-fn is_text(datum: &Datum, words: &str) -> bool {
-    matches!(datum, Datum::Text(text) if text == words)
+fn is_text(datum: &Datum, expected: &str) -> bool {
+    matches!(datum, Datum::Text(text) if text == expected)
 }
 
 /// The leader of the newest term.

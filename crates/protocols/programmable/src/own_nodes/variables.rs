@@ -33,7 +33,7 @@ pub struct Change {
 pub fn variables(run: &Scene<OwnNodes>, node: NodeId) -> Vec<(Variable, Datum)> {
     let mut found = Vec::new();
     for is_on_disk in [false, true] {
-        let entries = holder(run, node, is_on_disk).into_iter();
+        let entries = entries_of(run, node, is_on_disk).into_iter();
         for (key, value) in entries.flat_map(|entries| entries.iter().cloned()) {
             found.push((Variable { key, is_on_disk }, value));
         }
@@ -41,7 +41,7 @@ pub fn variables(run: &Scene<OwnNodes>, node: NodeId) -> Vec<(Variable, Datum)> 
     found
 }
 
-fn holder(run: &Scene<OwnNodes>, node: NodeId, is_on_disk: bool) -> Option<&Rc<Entries>> {
+fn entries_of(run: &Scene<OwnNodes>, node: NodeId, is_on_disk: bool) -> Option<&Rc<Entries>> {
     match run.node(node) {
         Node::Server(_) if is_on_disk => Some(&run.disk(node).entries),
         Node::Server(server) if !run.is_down(node) => Some(&server.handlers.state),
@@ -54,7 +54,10 @@ pub fn numbers(value: &Datum) -> Vec<i64> {
     match value {
         Datum::Int(number) => vec![*number],
         Datum::List(items) => items.iter().flat_map(numbers).collect(),
-        Datum::Dict(entries) => entries.iter().flat_map(|(_, held)| numbers(held)).collect(),
+        Datum::Dict(entries) => entries
+            .iter()
+            .flat_map(|(_, entry)| numbers(entry))
+            .collect(),
         _ => Vec::new(),
     }
 }
@@ -75,7 +78,7 @@ impl Variable {
                 let run = replay.scene::<OwnNodes>();
                 let at = replay.now();
                 for node in run.config().servers() {
-                    let Some(entries) = holder(run, node, self.is_on_disk) else {
+                    let Some(entries) = entries_of(run, node, self.is_on_disk) else {
                         continue;
                     };
                     let (Some(after), incarnation) = (self.value_in(entries), run.life(node))

@@ -28,7 +28,7 @@ impl OwnNodes {
     pub(super) fn verdict(&self) -> (bool, Wording) {
         let requests = self.judge.succeeded + self.judge.failed;
         match self.failure() {
-            Some(why) => (false, why),
+            Some(wording) => (false, wording),
             None if self.judge.gave_up => (false, Wording::undecided()),
             None => (
                 true,
@@ -119,8 +119,8 @@ impl OwnNodes {
             Workload::LinKv => 3,
             _ => 10,
         };
-        let all = judge.succeeded + judge.failed;
-        (judge.failed * one_in > all).then(|| Wording::unavailable(judge.failed, all))
+        let total = judge.succeeded + judge.failed;
+        (judge.failed * one_in > total).then(|| Wording::unavailable(judge.failed, total))
     }
 
     /// Describes the acknowledged values or additions that the latest reads lack, if any.

@@ -1,4 +1,4 @@
-//! The lab's words for a verdict.
+//! The texts that explain why a run of the lab passed or failed.
 
 use faultline_runtime::text::{grouped, listed};
 use faultline_view::Label;
@@ -10,7 +10,7 @@ use crate::host::workload::Workload;
 
 /// Replacements that make the metric `reason`, whose wording is fixed, clearer for display. The
 /// original phrases state what should have happened, but read as if it had.
-const CLEARER: [(&str, &str); 4] = [
+const DISPLAY_REPLACEMENTS: [(&str, &str); 4] = [
     (
         "the messages of read_ok are a list, not",
         "the field messages must be a list, but is",
@@ -94,10 +94,10 @@ impl Wording {
         let Finding { text, figure, .. } = finding;
         let node = settings.name(finding.node);
         let Some(blamed) = finding.blamed else {
-            let most = grouped(settings.sent_max.into());
+            let limit = grouped(settings.sent_max.into());
             return Self::new(
                 format!(
-                    "{node} sends more than {most} messages a second, which is the lab's limit"
+                    "{node} sends more than {limit} messages a second, which is the lab's limit"
                 ),
                 finding.sentence(),
             );
@@ -107,15 +107,17 @@ impl Wording {
         match settings.workload {
             _ if finding.category == Category::Invalid => {
                 let node = settings.name(request.responder);
-                let why = text
+                let explanation = text
                     .strip_prefix("its answer")
                     .map_or(text.clone(), |rest| format!("it{rest}"));
-                let why = CLEARER
+                let explanation = DISPLAY_REPLACEMENTS
                     .iter()
-                    .fold(why, |why, (fixed, clearer)| why.replacen(fixed, clearer, 1));
+                    .fold(explanation, |explanation, (fixed, clearer)| {
+                        explanation.replacen(fixed, clearer, 1)
+                    });
                 Self::new(
                     format!("{node} was not understood: {text}"),
-                    format!("Invalid response from {node}: {why}."),
+                    format!("Invalid response from {node}: {explanation}."),
                 )
             }
             Workload::Echo => {
@@ -133,21 +135,21 @@ impl Wording {
                 )
             }
             Workload::UniqueIds => {
-                let other = finding.requests.iter().find(|place| **place != blamed);
+                let other = finding.requests.iter().find(|index| **index != blamed);
                 let first = settings.name(judge.history[*other.unwrap_or(&blamed)].node);
                 let id = request
                     .result("id")
                     .map(ToString::to_string)
                     .unwrap_or_default();
                 let id = id.trim_matches('"');
-                let (who, twice) = if first == node {
+                let (subject, twice) = if first == node {
                     (node.to_string(), " twice")
                 } else {
                     (format!("{first} and {node} both"), "")
                 };
                 Self::new(
-                    format!("{who} gave the id {id}{twice}"),
-                    format!("Duplicate ID: {who} returned {id}{twice}."),
+                    format!("{subject} gave the id {id}{twice}"),
+                    format!("Duplicate ID: {subject} returned {id}{twice}."),
                 )
             }
             Workload::Broadcast => Self::new(
@@ -158,11 +160,14 @@ impl Wording {
             _ => {
                 let key = settings.key_name(request.body.number("key").unwrap_or(0));
                 let at = request.end.unwrap_or(request.start).as_secs_f64();
-                let held = request.result("value").and_then(int);
-                let held = held.map_or("nothing".into(), |held| held.to_string());
+                let value_read = request.result("value").and_then(int);
+                let value_read =
+                    value_read.map_or("nothing".into(), |value_read| value_read.to_string());
                 let reason = match request.body.kind() {
                     "read" => {
-                        format!("at {at:.1} s a client read {held} from {key}, which cannot be")
+                        format!(
+                            "at {at:.1} s a client read {value_read} from {key}, which cannot be"
+                        )
                     }
                     _ => format!("what a client was told of {key} at {at:.1} s cannot be"),
                 };

@@ -17,7 +17,7 @@ use crate::host::settings::Settings;
 use crate::host::workload::{Workload, register};
 
 /// More nodes than this are counted instead of named.
-const NAMED_MAX: usize = 4;
+const NAMES_MAX: usize = 4;
 /// Failures at the end of a test are an outage if they last this long, or a fifth of the test.
 const OUTAGE_MIN: Span = Span::from_secs(5);
 /// The fewest consecutive errors that count as an outage. Fewer may be chance, as among conflicting
@@ -28,7 +28,10 @@ const ERRORS_MIN: usize = 8;
 pub fn warning(system: &Stdio) -> Option<Finding> {
     let history = &system.judge.history[..];
     let settings = &*system.judge.settings;
-    let with_evidence = [silence(history, settings), malformed(history, settings)];
+    let with_evidence = [
+        failed_final_reads(history, settings),
+        malformed(history, settings),
+    ];
     let text_only = [
         unsent(history, settings),
         unread_nodes(system),
@@ -48,16 +51,17 @@ pub fn warning(system: &Stdio) -> Option<Finding> {
     })
 }
 
-/// "n1 and n2", or "n1, n2, n3 and 5 others".
+/// Lists the names of nodes, as in "n1 and n2" or "n1, n2, n3 and 5 others".
 pub fn named(nodes: &[NodeId], settings: &Settings) -> String {
-    let shown = if nodes.len() > NAMED_MAX {
-        NAMED_MAX - 1
+    let listed_count = if nodes.len() > NAMES_MAX {
+        NAMES_MAX - 1
     } else {
         nodes.len()
     };
-    let names = nodes[..shown].iter();
+    let names = nodes[..listed_count].iter();
     let names = names.map(|node| settings.name(*node).to_string());
-    let rest = (shown < nodes.len()).then(|| format!("{} others", nodes.len() - shown));
+    let rest =
+        (listed_count < nodes.len()).then(|| format!("{} others", nodes.len() - listed_count));
     listed(names.chain(rest), "and")
 }
 
@@ -65,22 +69,22 @@ pub fn named(nodes: &[NodeId], settings: &Settings) -> String {
 pub fn silent_nodes(history: &History, settings: &Settings) -> Vec<NodeId> {
     let finals: Vec<_> = history.iter().filter(|request| request.is_final).collect();
     let is_silent = |node: &NodeId| {
-        let mut own = finals.iter().filter(|request| request.node == *node);
-        own.clone().next().is_some() && !own.any(|request| request.is_ok())
+        let mut node_reads = finals.iter().filter(|request| request.node == *node);
+        node_reads.clone().next().is_some() && !node_reads.any(|request| request.is_ok())
     };
     settings.servers().filter(is_silent).collect()
 }
 
-fn silence(history: &History, settings: &Settings) -> Option<Finding> {
+fn failed_final_reads(history: &History, settings: &Settings) -> Option<Finding> {
     let failed = || numbered(history).filter(|(_, request)| request.is_final && !request.is_ok());
-    let (place, _) = failed().next()?;
+    let (index, _) = failed().next()?;
     let nodes: BTreeSet<NodeId> = failed().map(|(_, request)| request.node).collect();
     let nodes: Vec<NodeId> = nodes.into_iter().collect();
     let text = match (nodes.len(), named(&nodes, settings)) {
         (1, name) => format!("the final read at {name} failed"),
         (_, names) => format!("the final reads at {names} failed"),
     };
-    Some(Finding::new(UNAVAILABLE, text, history, &[place]))
+    Some(Finding::new(UNAVAILABLE, text, history, &[index]))
 }
 
 fn malformed(history: &History, settings: &Settings) -> Option<Finding> {
@@ -181,13 +185,13 @@ fn lasting_outage(system: &Stdio) -> Option<String> {
     ))
 }
 
-/// The time of the last success among the wanted requests, if the later ones all failed for long
-/// enough to matter.
-fn failing_since(system: &Stdio, is_wanted: impl Fn(&Request) -> bool) -> Option<Time> {
+/// The time of the last success among the requests that match `predicate`, if the later ones all
+/// failed for long enough to matter.
+fn failing_since(system: &Stdio, predicate: impl Fn(&Request) -> bool) -> Option<Time> {
     let history = &system.judge.history[..];
     let settings = &*system.judge.settings;
-    let wanted = || history.iter().filter(|request| is_wanted(request));
-    let failed: Vec<_> = wanted()
+    let matching = || history.iter().filter(|request| predicate(request));
+    let failed: Vec<_> = matching()
         .rev()
         .take_while(|request| !request.is_ok())
         .collect();
@@ -197,7 +201,7 @@ fn failing_since(system: &Stdio, is_wanted: impl Fn(&Request) -> bool) -> Option
     let has_timeout = failed
         .iter()
         .any(|request| matches!(request.outcome, Outcome::TimedOut));
-    let ends = wanted()
+    let ends = matching()
         .filter(|request| request.is_ok())
         .filter_map(|request| request.end);
     (is_long && (has_timeout || failed.len() >= ERRORS_MIN))
@@ -255,8 +259,8 @@ fn own_writes(history: &History, settings: &Settings) -> Option<String> {
             if function != "r" {
                 written.insert(key, value);
             }
-            let own = written.get(&key);
-            own.is_some_and(|own| !contents(value).contains(own))
+            let own_write = written.get(&key);
+            own_write.is_some_and(|own_write| !contents(value).contains(own_write))
         })
     };
     let count = history
@@ -326,7 +330,7 @@ fn conflicting_orders(history: &History, settings: &Settings) -> Option<String> 
 fn objections(system: &Stdio) -> Vec<String> {
     let history = &system.judge.history[..];
     let settings = &*system.judge.settings;
-    let mut all = Vec::new();
+    let mut objections = Vec::new();
     if settings.workload == Workload::LinKv {
         let succeeded = history
             .iter()
@@ -334,28 +338,28 @@ fn objections(system: &Stdio) -> Vec<String> {
         let succeeded = succeeded.count();
         if !is_enough(succeeded as u64, system) {
             let percent = 100 * succeeded / history.len();
-            all.push(format!(
+            objections.push(format!(
                 "Maelstrom would find the availability too low ({percent}%), because it counts \
                  errors 20 and 22 as failures"
             ));
         }
         if !system.params.clients().is_multiple_of(2 * settings.nodes) {
-            all.push("Maelstrom would need --concurrency to be a multiple of 2n".into());
+            objections.push("Maelstrom would need --concurrency to be a multiple of 2n".into());
         }
     }
     let ids = || history.iter().filter_map(|request| request.result("id"));
     let is_text = |id: &Datum| matches!(id, Datum::Text(_));
     let is_number = |id: &Datum| matches!(id, Datum::Int(_) | Datum::Float(_));
     if ids().any(|id| matches!(id, Datum::Dict(_))) || ids().any(is_text) && ids().any(is_number) {
-        all.push(
+        objections.push(
             "Maelstrom would say unknown, because it cannot sort IDs that are objects or of mixed \
              types"
                 .into(),
         );
     }
-    all.extend(system.setup.straggler.map(|node| {
+    objections.extend(system.setup.straggler.map(|node| {
         let node = settings.name(node);
         format!("Maelstrom would have stopped when {node} took over 5 s to answer topology")
     }));
-    all
+    objections
 }

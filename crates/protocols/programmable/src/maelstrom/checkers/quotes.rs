@@ -40,7 +40,7 @@ fn request(history: &History, index: usize, settings: &Settings, accused: &Accus
     let client = settings.name(request.client);
     let node = settings.name(request.node);
     let heading = format!("{client} to {node} at {}", seconds(request.start));
-    if let Some(poll) = poll(request, accused) {
+    if let Some(poll) = describe_poll(request, accused) {
         format!("{heading}: {poll}")
     } else if request.is_optional() && (accused.keys.is_empty() || !request.is_ok()) {
         let name = transaction_name(index);
@@ -51,8 +51,8 @@ fn request(history: &History, index: usize, settings: &Settings, accused: &Accus
     }
 }
 
-/// A successful poll of the accused log.
-fn poll(request: &Request, accused: &Accused) -> Option<String> {
+/// Describes a successful poll of the log that the finding is about; none for any other request.
+fn describe_poll(request: &Request, accused: &Accused) -> Option<String> {
     let log = accused
         .keys
         .first()
@@ -73,7 +73,7 @@ pub fn with_values(violation: &Violation, history: &History) -> Finding {
     let mut finding = transactions::explain(violation, history);
     if let Anomaly::Cycle(cycle) = &violation.anomaly {
         let edges = cycle.iter().zip(cycle.iter().cycle().skip(1));
-        let steps = edges.map(|(edge, next)| step(violation, edge, next.first));
+        let steps = edges.map(|(edge, next)| describe_step(violation, edge, next.first));
         if let Some(steps) = steps.collect::<Option<Vec<_>>>() {
             finding.text = cycle_text(steps);
         }
@@ -101,11 +101,11 @@ fn cycle_text(mut steps: Vec<String>) -> String {
     )
 }
 
-fn step(violation: &Violation, edge: &Dependency, next: usize) -> Option<String> {
+fn describe_step(violation: &Violation, edge: &Dependency, next: usize) -> Option<String> {
     let key = edge.key.as_deref().unwrap_or_default();
     let [first, second] = [edge.first, next].map(|index| transaction_name(violation.places[index]));
     let [earlier, later] =
-        [edge.first, next].map(|index| written(&violation.transactions[index], key));
+        [edge.first, next].map(|index| last_written(&violation.transactions[index], key));
     Some(match edge.kind {
         DependencyKind::WriteWrite => {
             format!(
@@ -124,7 +124,7 @@ fn step(violation: &Violation, edge: &Dependency, next: usize) -> Option<String>
 }
 
 /// The last value that a transaction wrote to a key.
-fn written<'a>(transaction: &'a Transaction, key: &str) -> Option<&'a str> {
+fn last_written<'a>(transaction: &'a Transaction, key: &str) -> Option<&'a str> {
     let mut operations = transaction.operations.iter().rev();
     operations.find_map(|operation| match &operation.action {
         Action::Write(value) | Action::Append(value) if operation.key == key => {

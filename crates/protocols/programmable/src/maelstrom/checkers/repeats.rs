@@ -20,7 +20,7 @@ use crate::host::message::items;
 use crate::host::settings::Role;
 
 /// A compare-and-set that put one of a transaction's writes into a service.
-struct Store<'a> {
+struct StoredWrite<'a> {
     /// The service's `cas_ok`.
     reply: &'a Entry,
     key: i64,
@@ -41,40 +41,40 @@ pub fn explain(lab: &Lab, finding: &Finding) -> Option<Breach> {
         })
     });
     let involved = finding.requests.iter().copied();
-    let mut suspects = involved.chain(writers.map(|(place, _)| place));
-    suspects.find_map(|place| {
-        let request = &history[place];
-        let name = transaction_name(place);
+    let mut suspects = involved.chain(writers.map(|(request_index, _)| request_index));
+    suspects.find_map(|request_index| {
+        let request = &history[request_index];
+        let name = transaction_name(request_index);
         let effects = effects(lab, request);
-        let stores = stores(lab, request, &effects);
+        let stores = stored_writes(lab, request, &effects);
         let (first, others) = stores.split_first()?;
-        let again = retry(&effects, first.reply)?;
-        if finding.at.is_some_and(|at| at < again.time) {
+        let retry_request = retry(&effects, first.reply)?;
+        if finding.at.is_some_and(|at| at < retry_request.time) {
             return None;
         }
-        let is_same = |store: &&Store| (store.key, store.value) == (first.key, first.value);
-        let sequel = match others.iter().find(is_same) {
+        let is_same = |store: &&StoredWrite| (store.key, store.value) == (first.key, first.value);
+        let consequence = match others.iter().find(is_same) {
             Some(second) => format!("stored it again at {}", seconds(second.reply.time)),
             None => later_read(lab, history, request, first.reply.time)?,
         };
         let node = settings.name(request.node);
         let service = settings.name(first.reply.node?);
-        let found = format!(
+        let message = format!(
             "{name} was applied twice: {service} stored its write of {} to k{} at {}. Without \
-             {service}'s reply, {node} ran it again at {}, and {sequel}. {}{}",
+             {service}'s reply, {node} ran it again at {}, and {consequence}. {}{}",
             first.value,
             first.key,
             seconds(first.reply.time),
-            seconds(again.time),
+            seconds(retry_request.time),
             finding.sentence(),
             quotes::requests(finding, history, settings)
         );
         let breach = Breach {
             at: finding.at,
-            ..Breach::new(found)
+            ..Breach::new(message)
         };
-        let line = again.payload.as_ref()?.source_line();
-        Some(breach.in_call(Call::of(again)?).on_line(line))
+        let line = retry_request.payload.as_ref()?.source_line();
+        Some(breach.in_call(Call::of(retry_request)?).on_line(line))
     })
 }
 
@@ -109,7 +109,11 @@ fn effects<'a>(lab: &'a Lab, request: &Request) -> Vec<&'a Entry> {
     entries.collect()
 }
 
-fn stores<'a>(lab: &Lab, request: &'a Request, effects: &[&'a Entry]) -> Vec<Store<'a>> {
+fn stored_writes<'a>(
+    lab: &Lab,
+    request: &'a Request,
+    effects: &[&'a Entry],
+) -> Vec<StoredWrite<'a>> {
     let settings = lab.scene::<Maelstrom>().config();
     let effect = |id: EntryId| effects.iter().find(|entry| entry.id == id);
     let mut stores = Vec::new();
@@ -129,7 +133,7 @@ fn stores<'a>(lab: &Lab, request: &'a Request, effects: &[&'a Entry]) -> Vec<Sto
                 .filter(|(function, ..)| *function != "r");
             let added = writes
                 .filter(|(.., value)| mentions(cas, "to", value) > mentions(cas, "from", value));
-            stores.extend(added.map(|(_, key, value)| Store { reply, key, value }));
+            stores.extend(added.map(|(_, key, value)| StoredWrite { reply, key, value }));
         }
     }
     stores
@@ -153,21 +157,21 @@ fn later_read(lab: &Lab, history: &History, request: &Request, stored: Time) -> 
         .filter(|(_, (function, ..))| *function == "r");
     reads.find_map(|(index, (_, key, read))| {
         let value = items(Some(read)).last().unwrap_or(read);
-        let is_its_write = |(function, written_key, written): (&str, i64, &Datum)| {
+        let writes_this_value = |(function, written_key, written): (&str, i64, &Datum)| {
             function != "r" && (written_key, written) == (*key, value)
         };
-        if operations[index..].iter().copied().any(is_its_write) {
+        if operations[index..].iter().copied().any(writes_this_value) {
             return Some(format!("read back its own write of {value} to k{key}"));
         }
-        let place = history
+        let request_index = history
             .iter()
-            .position(|other| other.operations().any(is_its_write))?;
-        let writer = &history[place];
-        let at = stores(lab, writer, &effects(lab, writer))
+            .position(|other| other.operations().any(writes_this_value))?;
+        let writer = &history[request_index];
+        let at = stored_writes(lab, writer, &effects(lab, writer))
             .first()?
             .reply
             .time;
-        let name = transaction_name(place);
+        let name = transaction_name(request_index);
         (at > stored).then(|| format!("read k{key}={value}, which {name} had written in between"))
     })
 }

@@ -1,11 +1,11 @@
-//! Whether clients get their responses.
+//! Checks that clients get their responses.
 
 use faultline_evidence::Breach;
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Time};
 
 use super::super::OwnNodes;
-use super::Checked;
+use super::CheckResult;
 use super::trace::{Exchange, Message, Trace, span};
 use crate::host::calls::at_request;
 use crate::host::history::Request;
@@ -13,7 +13,7 @@ use crate::sentences::seconds;
 
 /// Checks that nodes respond within `limit` seconds. The time is measured at the node, so that a
 /// message lost between it and its client is not held against it.
-pub fn responds(lab: &Lab, limit: f64) -> Checked {
+pub fn responds(lab: &Lab, limit: f64) -> CheckResult {
     let trace = Trace::of(lab)?;
     for exchange in trace.exchanges() {
         let Exchange {
@@ -39,7 +39,7 @@ pub fn responds(lab: &Lab, limit: f64) -> Checked {
                 && message.sent > received
                 && message.number("in_reply_to").is_none()
         });
-        let (outcome, shown) = match (response, unmatched) {
+        let (outcome, evidence) = match (response, unmatched) {
             (Some(error), _) if in_time.is_some() => (
                 format!(
                     "and replied with an error{} at {}.",
@@ -63,16 +63,16 @@ pub fn responds(lab: &Lab, limit: f64) -> Checked {
             ),
             (None, None) => ("but never replied.".into(), None),
         };
-        let found = format!("{node} received {client}'s {kind} request at {at}, {outcome}");
-        let violation = Breach::new(found).at(shown.map_or(deadline, |message| message.sent.at));
+        let text = format!("{node} received {client}'s {kind} request at {at}, {outcome}");
+        let violation = Breach::new(text).at(evidence.map_or(deadline, |message| message.sent.at));
         let error = in_time.map(Message::sending);
         let violation = violation.in_call(error.unwrap_or(request.handling()));
-        return Err(violation.on_line(shown.and_then(|message| message.line())));
+        return Err(violation.on_line(evidence.and_then(|message| message.line())));
     }
     Ok(())
 }
 
-pub fn available(lab: &Lab, limit: f64) -> Checked {
+pub fn available(lab: &Lab, limit: f64) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     let judge = &run.system.judge;
     let last_fault = Trace::of(lab)?.last_fault();
@@ -94,12 +94,12 @@ pub fn available(lab: &Lab, limit: f64) -> Checked {
             Some(at) => format!("The last fault or repair was at {}.", seconds(at)),
             None => "There had been no faults.".into(),
         };
-        let found = format!(
+        let text = format!(
             "{client} sent a {} request at {sent}, but got no successful response from {node}. \
              {network}",
             request.kind()
         );
-        return Err(at_request(Breach::new(found).at(at), lab, failure));
+        return Err(at_request(Breach::new(text).at(at), lab, failure));
     }
     if late.any(|request| request.is_ok()) {
         Ok(())
@@ -111,15 +111,15 @@ pub fn available(lab: &Lab, limit: f64) -> Checked {
     }
 }
 
-/// Whether the faults that remain at the end leave the node in touch with its client and a majority.
+/// Whether, under the faults that remain at the end, the node can reach its client and a majority.
 fn can_serve(run: &Scene<OwnNodes>, failure: &Request) -> bool {
     let network = run.network();
     let node = failure.node;
-    let is_in_touch = |other: &NodeId| {
+    let is_reachable = |other: &NodeId| {
         run.running().any(|running| running == *other)
             && (*other == node || !network.is_cut(node, *other) && !network.is_cut(*other, node))
     };
-    is_in_touch(&node)
-        && is_in_touch(&failure.client)
-        && run.config().servers().filter(is_in_touch).count() * 2 > run.config().nodes as usize
+    is_reachable(&node)
+        && is_reachable(&failure.client)
+        && run.config().servers().filter(is_reachable).count() * 2 > run.config().nodes as usize
 }

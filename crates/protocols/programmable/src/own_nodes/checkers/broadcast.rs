@@ -1,4 +1,4 @@
-//! Whether, and how quickly, broadcast values reach every node.
+//! Checks whether, and how quickly, broadcast values reach every node.
 
 use std::collections::BTreeSet;
 
@@ -10,19 +10,19 @@ use faultline_sim::{NodeId, Span};
 use super::super::OwnNodes;
 use super::super::replicas::Broadcast;
 use super::super::variables::{Change, numbers, variables};
-use super::Checked;
+use super::CheckResult;
 use super::trace::{Message, Trace};
 use crate::sentences::seconds;
 
 /// More nodes than this are counted instead of named.
-const NAMED_MAX: usize = 4;
+const NAMES_MAX: usize = 4;
 
 /// The mark that makes the stage follow a value.
 pub fn mark(value: i64) -> String {
     format!("value {value}")
 }
 
-pub fn converges(lab: &Lab) -> Checked {
+pub fn converges(lab: &Lab) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     match run.system.replicas.first_missing(run.config()) {
         Some((sent, lacking)) => {
@@ -52,19 +52,19 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
                 seconds(crash)
             )).at(crash).in_call(call),
             None => {
-                let found = format!(
+                let text = format!(
                     "{name} received {value} at {received}, but its final read does not include it."
                 );
-                at_removal(Breach::new(found).in_call(call), lab, trace, node, value)
+                at_removal(Breach::new(text).in_call(call), lab, trace, node, value)
             }
         };
     }
     let names = match lacking.len() {
-        ..=NAMED_MAX => listed(lacking.iter().map(|node| run.name(*node)), "and"),
+        ..=NAMES_MAX => listed(lacking.iter().map(|node| run.name(*node)), "and"),
         count => format!("{} and {} other nodes", run.name(lacking[0]), count - 1),
     };
     if let Some(late) = attempts.iter().find(|message| message.dropped.is_none()) {
-        let found = format!(
+        let text = format!(
             "{names} had not received {value} by the final read at {}. {} sent it to {} at \
              {}, which was too late.",
             seconds(final_reads),
@@ -72,7 +72,7 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
             run.name(late.to),
             seconds(late.sent.at)
         );
-        return Breach::new(found)
+        return Breach::new(text)
             .at(final_reads)
             .in_call(late.sending())
             .on_line(late.line());
@@ -80,12 +80,12 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
     match attempts.last() {
         Some(last) => {
             let at = seconds(last.sent.at);
-            let fate = trace.fate(last);
-            let found = format!(
-                "{names} never received {value}. {} last sent it at {at}, but {fate}.",
+            let outcome = trace.fate(last);
+            let text = format!(
+                "{names} never received {value}. {} last sent it at {at}, but {outcome}.",
                 run.name(last.from)
             );
-            Breach::new(found)
+            Breach::new(text)
                 .in_call(last.sending())
                 .on_line(last.line())
         }
@@ -112,10 +112,12 @@ fn at_removal(breach: Breach, lab: &Lab, trace: &Trace, node: NodeId, value: i64
     let mut replay = lab.clone();
     replay.seek(read.sent.at, u64::MAX);
     let returned = read.numbers();
-    let store = variables(replay.scene(), node)
+    let variable = variables(replay.scene(), node)
         .into_iter()
-        .find(|(_, held)| !returned.is_empty() && BTreeSet::from_iter(numbers(held)) == returned);
-    let Some((store, _)) = store else {
+        .find(|(_, contents)| {
+            !returned.is_empty() && BTreeSet::from_iter(numbers(contents)) == returned
+        });
+    let Some((variable, _)) = variable else {
         return breach;
     };
     let is_removal = |change: &Change| {
@@ -123,16 +125,16 @@ fn at_removal(breach: Breach, lab: &Lab, trace: &Trace, node: NodeId, value: i64
             && numbers(&change.before).contains(&value)
             && !numbers(&change.after).contains(&value)
     };
-    let Some(change) = store.changes(lab, read.sent.at).find(is_removal) else {
+    let Some(change) = variable.changes(lab, read.sent.at).find(is_removal) else {
         return breach;
     };
     let at = seconds(change.at);
-    let name = store.name();
+    let name = variable.name();
     let sentence = format!("At {at}, it removed {value} from its variable {name}.");
-    store.blame(breach.at(read.sent.at), &change, &sentence)
+    variable.blame(breach.at(read.sent.at), &change, &sentence)
 }
 
-pub fn median_latency(lab: &Lab, limit: f64) -> Checked {
+pub fn median_latency(lab: &Lab, limit: f64) -> CheckResult {
     let replicas = &lab.scene::<OwnNodes>().system.replicas;
     let median = replicas.latency(0.5);
     let sent = replicas
@@ -142,15 +144,18 @@ pub fn median_latency(lab: &Lab, limit: f64) -> Checked {
         return Ok(());
     };
     let example = too_slow(lab, sent);
-    let found = format!(
+    let text = format!(
         "The median value took {:.0} ms to reach every node. {}",
         median.as_millis_f64(),
         example.found
     );
-    Err(Breach { found, ..example })
+    Err(Breach {
+        found: text,
+        ..example
+    })
 }
 
-pub fn max_latency(lab: &Lab, limit: f64) -> Checked {
+pub fn max_latency(lab: &Lab, limit: f64) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     let slowest = run
         .system
@@ -170,7 +175,7 @@ fn too_slow(lab: &Lab, sent: &Broadcast) -> Breach {
     let at = sent
         .received
         .max(sent.received + sent.latency() - Span::from_millis(1));
-    let found = format!(
+    let text = format!(
         "{} got {} from a client at {}, but {} was still without it {:.0} ms later, at {}.",
         run.name(sent.origin),
         sent.value,
@@ -179,7 +184,7 @@ fn too_slow(lab: &Lab, sent: &Broadcast) -> Breach {
         sent.latency().as_millis_f64(),
         seconds(at)
     );
-    Breach::new(found)
+    Breach::new(text)
         .at(at)
         .on_node(sent.straggler)
         .marking(mark(sent.value))

@@ -9,7 +9,7 @@ use faultline_sim::{Fault, NodeId, Span, Time};
 
 use super::super::OwnNodes;
 use super::super::variables::{Change, Variable, numbers, variables};
-use super::Checked;
+use super::CheckResult;
 use super::trace::{Exchange, Message, Trace};
 use crate::sentences::seconds;
 
@@ -27,8 +27,8 @@ fn read<'a>(exchange: &Exchange<'a>) -> Option<(&'a Message, i64)> {
     Some((response, response.number("value")?))
 }
 
-fn wrong_read(found: String, response: &Message) -> Breach {
-    let violation = Breach::new(found).in_call(response.sending());
+fn wrong_read(text: String, response: &Message) -> Breach {
+    let violation = Breach::new(text).in_call(response.sending());
     violation.on_line(response.line())
 }
 
@@ -38,7 +38,7 @@ fn total(value: &Datum) -> i64 {
 
 /// Finds the variable that holds a program's count: the one whose numbers have added up to the
 /// result of each of this node's reads so far.
-fn tally(lab: &Lab, trace: &Trace, node: NodeId, until: Time) -> Option<Variable> {
+fn find_count_variable(lab: &Lab, trace: &Trace, node: NodeId, until: Time) -> Option<Variable> {
     let exchanges = trace.exchanges();
     let mut reads: Vec<_> = exchanges.iter().filter_map(read).collect();
     reads.retain(|(response, _)| response.from == node && response.sent.at <= until);
@@ -64,30 +64,30 @@ fn tally(lab: &Lab, trace: &Trace, node: NodeId, until: Time) -> Option<Variable
 
 /// For a read that is too low, points the breach at the first call that lowered its node's count. A
 /// node may forget others' additions in a crash, so a restart is blamed only if the count falls
-/// below `own`, the node's own additions.
+/// below `own_total`, the node's own additions.
 fn at_decrease(
     breach: Breach,
     lab: &Lab,
     trace: &Trace,
     read: &Message,
-    own: Option<i64>,
+    own_total: Option<i64>,
 ) -> Breach {
-    let Some(tally) = tally(lab, trace, read.from, read.sent.at) else {
+    let Some(variable) = find_count_variable(lab, trace, read.from, read.sent.at) else {
         return breach;
     };
     let is_decrease = |change: &Change| {
         let after = total(&change.after);
         change.node == read.from
             && after < total(&change.before)
-            && (!change.is_restart || own.is_some_and(|own| after < own))
+            && (!change.is_restart || own_total.is_some_and(|own_total| after < own_total))
     };
-    let Some(change) = tally.changes(lab, read.sent.at).find(is_decrease) else {
+    let Some(change) = variable.changes(lab, read.sent.at).find(is_decrease) else {
         return breach;
     };
-    tally.blame(
+    variable.blame(
         breach,
         &change,
-        &format!("{}.", described(trace, &tally, &change)),
+        &format!("{}.", describe_change(trace, &variable, &change)),
     )
 }
 
@@ -97,7 +97,7 @@ pub fn at_excess(breach: Breach, lab: &Lab, node: NodeId, until: Time) -> Breach
     let Ok(trace) = Trace::of(lab) else {
         return breach;
     };
-    let Some(tally) = tally(lab, &trace, node, until) else {
+    let Some(variable) = find_count_variable(lab, &trace, node, until) else {
         return breach;
     };
     let added = |at: Time| -> i64 {
@@ -108,24 +108,25 @@ pub fn at_excess(breach: Breach, lab: &Lab, node: NodeId, until: Time) -> Breach
             .sum()
     };
     let is_excess = |change: &Change| total(&change.after) > added(change.at);
-    let Some(change) = tally.changes(lab, until).find(is_excess) else {
+    let Some(change) = variable.changes(lab, until).find(is_excess) else {
         return breach;
     };
     let sentence = format!(
         "{}, although clients had added only {}.",
-        described(&trace, &tally, &change),
+        describe_change(&trace, &variable, &change),
         added(change.at)
     );
-    tally.blame(breach, &change, &sentence)
+    variable.blame(breach, &change, &sentence)
 }
 
-/// "At 2.5 s, the total in n1's variable counts went from 9 to 7".
-fn described(trace: &Trace, tally: &Variable, change: &Change) -> String {
+/// Describes a change of the count, as in "At 2.5 s, the total in n1's variable counts went from 9
+/// to 7".
+fn describe_change(trace: &Trace, variable: &Variable, change: &Change) -> String {
     format!(
         "At {}, the total in {}'s variable {} went from {} to {}",
         seconds(change.at),
         trace.run.name(change.node),
-        tally.name(),
+        variable.name(),
         total(&change.before),
         total(&change.after)
     )
@@ -180,17 +181,17 @@ fn ignored_addition<'a>(
     if stored.is_empty() && (count > 0 || crash.is_some()) {
         return None;
     }
-    let found = format!(
+    let text = format!(
         "{} received {}'s addition of {delta} at {} and acknowledged it, but its state did not \
          change.",
         trace.run.name(ack.from),
         trace.run.name(ack.to),
         seconds(exchange.received.at)
     );
-    Some(Breach::new(found).in_call(exchange.request.handling()))
+    Some(Breach::new(text).in_call(exchange.request.handling()))
 }
 
-pub fn own_additions(lab: &Lab) -> Checked {
+pub fn own_additions(lab: &Lab) -> CheckResult {
     let trace = Trace::of(lab)?;
     let exchanges = trace.exchanges();
     let addition = |exchange| Some((success(exchange, "add")?, exchange.request.number("delta")?));
@@ -202,31 +203,31 @@ pub fn own_additions(lab: &Lab) -> Checked {
         let node = response.from;
         let earlier = additions.iter();
         let earlier = earlier.filter(|(ack, _)| ack.from == node && ack.sent < exchange.received);
-        let own: i64 = earlier.map(|(_, delta)| delta).sum();
-        if count < own {
+        let own_total: i64 = earlier.map(|(_, delta)| delta).sum();
+        if count < own_total {
             let name = trace.run.name(node);
             let at = seconds(response.sent.at);
-            let mut found = format!(
-                "{name} returned {count} at {at}, although it had acknowledged additions of {own} \
+            let mut text = format!(
+                "{name} returned {count} at {at}, although it had acknowledged additions of {own_total} \
                  itself."
             );
             let earlier = exchanges
                 .iter()
                 .filter(|other| other.request.to == node && other.received < exchange.received);
             if let Some(ignored) = ignored_addition(lab, &trace, earlier, count) {
-                return Err(ignored.and(&found).at(response.sent.at));
+                return Err(ignored.and(&text).at(response.sent.at));
             }
             if let Some(crash) = trace.interruption(node, Time::ZERO, response.sent.at) {
-                found += &format!(" It had crashed at {}.", seconds(crash));
+                text += &format!(" It had crashed at {}.", seconds(crash));
             }
-            let breach = wrong_read(found, response);
-            return Err(at_decrease(breach, lab, &trace, response, Some(own)));
+            let breach = wrong_read(text, response);
+            return Err(at_decrease(breach, lab, &trace, response, Some(own_total)));
         }
     }
     Ok(())
 }
 
-pub fn monotonic_reads(lab: &Lab) -> Checked {
+pub fn monotonic_reads(lab: &Lab) -> CheckResult {
     let trace = Trace::of(lab)?;
     let exchanges = trace.exchanges();
     let reads = exchanges
@@ -242,20 +243,20 @@ pub fn monotonic_reads(lab: &Lab) -> Checked {
             && before < received
             && trace.interruption(node, before.at, now).is_none()
         {
-            let found = format!(
+            let text = format!(
                 "{} returned {higher} at {}, but only {count} at {}. The counter went backwards.",
                 trace.run.name(node),
                 seconds(before.at),
                 seconds(now)
             );
-            let breach = wrong_read(found, response);
+            let breach = wrong_read(text, response);
             return Err(at_decrease(breach, lab, &trace, response, None));
         }
     }
     Ok(())
 }
 
-pub fn converges(lab: &Lab) -> Checked {
+pub fn converges(lab: &Lab) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     let replicas = &run.system.replicas;
     let Some((node, count)) = replicas.first_undercount(run.config()) else {
@@ -267,23 +268,23 @@ pub fn converges(lab: &Lab) -> Checked {
     let mut responses = trace.messages.iter();
     let response = responses.rfind(|message| message.from == node && trace.is_client(message.to));
     let read_at = response.map_or(lab.now(), |message| message.sent.at);
-    let mut found = format!(
+    let mut text = format!(
         "The final read at {name} returned {count} at {}, but the acknowledged additions come to \
          {added}.",
         seconds(read_at)
     );
     if let Some(ignored) = ignored_addition(lab, &trace, trace.exchanges().iter(), count) {
-        return Err(ignored.and(&found).at(read_at));
+        return Err(ignored.and(&text).at(read_at));
     }
     let mut inbound = trace.messages.iter();
     match inbound.rfind(|message| message.to == node && !trace.is_client(message.from)) {
-        None => found += &format!(" No other node sent {name} anything."),
+        None => text += &format!(" No other node sent {name} anything."),
         Some(last) if last.dropped.is_some() => {
             let at = seconds(last.sent.at);
-            let fate = trace.fate(last);
+            let outcome = trace.fate(last);
             let sender = run.name(last.from);
-            found += &format!(" {sender} last sent {name} an update at {at}, but {fate}.");
-            return Err(Breach::new(found)
+            text += &format!(" {sender} last sent {name} an update at {at}, but {outcome}.");
+            return Err(Breach::new(text)
                 .in_call(last.sending())
                 .on_line(last.line()));
         }
@@ -293,11 +294,11 @@ pub fn converges(lab: &Lab) -> Checked {
                 _ => None,
             });
             if let Some((crashed, at)) = crash {
-                found += &format!(" Did everything survive the crash of {crashed} at {at}?");
+                text += &format!(" Did everything survive the crash of {crashed} at {at}?");
             }
         }
     }
-    let breach = Breach::new(found).at(read_at).on_node(node);
+    let breach = Breach::new(text).at(read_at).on_node(node);
     Err(match response {
         Some(response) => at_decrease(breach, lab, &trace, response, None),
         None => breach,

@@ -1,4 +1,5 @@
-//! A client that sends numbered orders to a server, through the gateways n2 and n3.
+//! Checkers for an exercise in which the client n1 sends numbered orders to the server n4, through
+//! the gateways n2 and n3.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,14 +7,14 @@ use faultline_evidence::Breach;
 use faultline_runtime::Lab;
 use faultline_sim::{NodeId, Span, Time};
 
-use super::Checked;
+use super::CheckResult;
 use super::trace::{Message, Trace, span};
 use crate::sentences::{quoted, seconds};
 
 const CLIENT: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(3);
 /// An attempt that was sent less than this long ago may still succeed.
-const UNDER_WAY: Span = Span::from_secs(1);
+const IN_FLIGHT_GRACE: Span = Span::from_secs(1);
 
 /// The order number in a message of this type.
 fn number(message: &Message, kind: &str) -> Option<String> {
@@ -27,29 +28,29 @@ fn orders<'a>(trace: &'a Trace) -> impl Iterator<Item = (&'a Message, String)> {
     sent.filter_map(|message| Some((message, number(message, "order")?)))
 }
 
-fn blame(message: &Message, found: String) -> Checked {
-    let violation = Breach::new(found).in_call(message.sending());
+fn blame(message: &Message, text: String) -> CheckResult {
+    let violation = Breach::new(text).in_call(message.sending());
     Err(violation.on_line(message.line()))
 }
 
-pub fn distinct_orders(lab: &Lab, limit: f64) -> Checked {
+pub fn distinct_orders(lab: &Lab, limit: f64) -> CheckResult {
     let trace = Trace::of(lab)?;
     let mut numbers = BTreeSet::new();
     for (message, number) in orders(&trace) {
         numbers.insert(number.clone());
         if numbers.len() as f64 > limit {
-            let found = format!(
+            let text = format!(
                 "At {}, n1 sent order {number}, after {limit} other numbers. The server takes every \
                  new number for a new order.",
                 seconds(message.sent.at)
             );
-            return blame(message, found);
+            return blame(message, text);
         }
     }
     Ok(())
 }
 
-pub fn uses_gateways(lab: &Lab) -> Checked {
+pub fn uses_gateways(lab: &Lab) -> CheckResult {
     let trace = Trace::of(lab)?;
     let mut messages = trace.messages.iter();
     let Some(direct) = messages.find(|message| (message.from, message.to) == (CLIENT, SERVER))
@@ -66,18 +67,18 @@ pub fn uses_gateways(lab: &Lab) -> Checked {
     )
 }
 
-pub fn orders_sent(lab: &Lab, limit: f64) -> Checked {
+pub fn orders_sent(lab: &Lab, limit: f64) -> CheckResult {
     let trace = Trace::of(lab)?;
     let sent: Vec<_> = orders(&trace).collect();
     let Some((excess, order)) = sent.get(limit as usize) else {
         return Ok(());
     };
-    let found = format!(
+    let text = format!(
         "n1 sent {} order messages. It went over the limit at {}, with order {order}.",
         sent.len(),
         seconds(excess.sent.at)
     );
-    blame(excess, found)
+    blame(excess, text)
 }
 
 /// When the client received an acknowledgement of each order.
@@ -91,7 +92,7 @@ fn acknowledgements(trace: &Trace) -> BTreeMap<String, Time> {
     times
 }
 
-pub fn orders_stop(lab: &Lab, limit: f64) -> Checked {
+pub fn orders_stop(lab: &Lab, limit: f64) -> CheckResult {
     let trace = Trace::of(lab)?;
     let recovered = trace.last_fault().unwrap_or(Time::ZERO);
     let acknowledged = acknowledgements(&trace);
@@ -99,13 +100,13 @@ pub fn orders_stop(lab: &Lab, limit: f64) -> Checked {
         if let Some(&at) = acknowledged.get(&order)
             && message.sent.at > at.max(recovered) + span(limit)
         {
-            let found = format!(
+            let text = format!(
                 "n1 was still resending order {order} at {}, although it had received the \
                  response at {}.",
                 seconds(message.sent.at),
                 seconds(at)
             );
-            return blame(message, found);
+            return blame(message, text);
         }
     }
     Ok(())
@@ -129,7 +130,7 @@ fn stored(trace: &Trace) -> BTreeSet<String> {
     at_server.map(|(_, order)| order).collect()
 }
 
-pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
+pub fn orders_arrive(lab: &Lab, limit: f64) -> CheckResult {
     let trace = Trace::of(lab)?;
     let stored = stored(&trace);
     if stored.len() as f64 >= limit {
@@ -139,20 +140,20 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
     let lost = orders(&trace).find(|(_, number)| !stored.contains(number));
     let latest = || orders(&trace).last();
     let Some((_, order)) = lost.or_else(latest) else {
-        let found = format!("n1 had not sent any order by {}.", seconds(lab.now()));
-        return Err(Breach::new(found).on_node(CLIENT));
+        let text = format!("n1 had not sent any order by {}.", seconds(lab.now()));
+        return Err(Breach::new(text).on_node(CLIENT));
     };
     let is_about_order = |message: &&Message, kind| number(message, kind).as_ref() == Some(&order);
     if let Some(&at) = acknowledgements(&trace).get(&order) {
-        let found = format!(
+        let text = format!(
             "{count} n1 sent no new order after order {order} was acknowledged at {}.",
             seconds(at)
         );
-        return Err(Breach::new(found).at(at).on_node(CLIENT));
+        return Err(Breach::new(text).at(at).on_node(CLIENT));
     }
     let attempts = orders(&trace).filter(|(_, number)| *number == order);
     // An attempt that is still under way at the end explains nothing.
-    let is_recent = |message: &Message| message.sent.at + UNDER_WAY > lab.now();
+    let is_recent = |message: &Message| message.sent.at + IN_FLIGHT_GRACE > lab.now();
     let attempts = attempts.map(|(message, _)| message);
     let last = attempts.max_by_key(|message| (!is_recent(message), message.sent));
     let last = last.expect("the client sent this order");
@@ -163,12 +164,12 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
         .filter(|message| message.sent >= last.sent);
     let mut hops =
         hops.filter(|message| is_about_order(message, "order") || is_about_order(message, "done"));
-    let fate = match hops.find(|message| message.dropped.is_some()) {
+    let outcome = match hops.find(|message| message.dropped.is_some()) {
         Some(hop) => trace.fate(hop),
         None => "no response came".into(),
     };
     let gateway = trace.run.name(last.to);
     let at = seconds(last.sent.at);
-    let found = format!("{count} n1 last sent order {order} at {at}, to {gateway}, but {fate}.");
-    blame(last, found)
+    let text = format!("{count} n1 last sent order {order} at {at}, to {gateway}, but {outcome}.");
+    blame(last, text)
 }

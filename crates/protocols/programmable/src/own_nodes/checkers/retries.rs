@@ -1,4 +1,4 @@
-//! Whether nodes stop resending a broadcast value that has arrived.
+//! Checks that nodes stop resending a broadcast value that has arrived.
 //!
 //! Anti-entropy never stops and is allowed, so only traffic that looks like retries counts: a
 //! request that is never answered, or one message for each of several values.
@@ -9,7 +9,7 @@ use faultline_evidence::Breach;
 use faultline_runtime::Lab;
 use faultline_sim::{NodeId, Span, Time};
 
-use super::Checked;
+use super::CheckResult;
 use super::broadcast::mark;
 use super::trace::{Message, Trace, span};
 use crate::sentences::seconds;
@@ -27,7 +27,7 @@ struct Resend<'a> {
     arrived: Time,
 }
 
-pub fn retries_stop(lab: &Lab, limit: f64) -> Checked {
+pub fn retries_stop(lab: &Lab, limit: f64) -> CheckResult {
     let trace = Trace::of(lab)?;
     let carriers = carriers(&trace);
     for resends in resends(&trace, &carriers, span(limit)) {
@@ -126,13 +126,13 @@ fn explain(trace: &Trace, resend: &Resend, is_ignored: bool) -> Breach {
     } else {
         format!("Is every {kind} message acknowledged in time, and does {from} then stop?")
     };
-    let found = format!(
+    let text = format!(
         "{from} was still resending {} to {to} at {}, although it had arrived at {}. {cause}",
         resend.carrier.values[0],
         seconds(message.sent.at),
         seconds(resend.arrived)
     );
-    let violation = Breach::new(found).in_call(message.sending());
+    let violation = Breach::new(text).in_call(message.sending());
     violation
         .on_line(message.line())
         .marking(mark(resend.carrier.values[0]))

@@ -59,10 +59,10 @@ impl Message {
     }
 
     /// A field, as Python would print it.
-    pub fn field(&self, wanted: &str) -> Option<String> {
+    pub fn field(&self, field_name: &str) -> Option<String> {
         let mut found = None;
         self.payload.details(&mut |name, value| {
-            if name == wanted {
+            if name == field_name {
                 found = Some(value.to_string());
             }
         });
@@ -117,7 +117,7 @@ impl<'a> Trace<'a> {
         }
         let mut messages = Vec::<Message>::new();
         let mut faults = Vec::new();
-        let mut places = BTreeMap::new();
+        let mut index_by_id = BTreeMap::new();
         for entry in lab.entries(0, usize::MAX) {
             let now = Moment {
                 at: entry.time,
@@ -125,7 +125,7 @@ impl<'a> Trace<'a> {
             };
             match (&entry.kind, &entry.payload) {
                 (Kind::Sent { id, to, .. }, Some(payload)) => {
-                    places.insert(*id, messages.len());
+                    index_by_id.insert(*id, messages.len());
                     messages.push(Message {
                         id: *id,
                         original: *id,
@@ -139,23 +139,23 @@ impl<'a> Trace<'a> {
                     });
                 }
                 (Kind::Duplicated { id, original, .. }, _) => {
-                    if let Some(place) = places.get(original).copied() {
-                        places.insert(*id, messages.len());
+                    if let Some(index) = index_by_id.get(original).copied() {
+                        index_by_id.insert(*id, messages.len());
                         messages.push(Message {
                             id: *id,
                             is_duplicate: true,
-                            ..messages[place].clone()
+                            ..messages[index].clone()
                         });
                     }
                 }
                 (Kind::Delivered { id, .. }, _) => {
-                    if let Some(place) = places.get(id) {
-                        messages[*place].delivered = Some(now);
+                    if let Some(index) = index_by_id.get(id) {
+                        messages[*index].delivered = Some(now);
                     }
                 }
                 (Kind::Dropped { id, why, .. }, _) => {
-                    if let Some(place) = places.get(id) {
-                        messages[*place].dropped = Some((now, *why));
+                    if let Some(index) = index_by_id.get(id) {
+                        messages[*index].dropped = Some((now, *why));
                     }
                 }
                 (Kind::Faulted { fault }, _) => faults.push((entry.time, fault)),
@@ -207,10 +207,10 @@ impl<'a> Trace<'a> {
     }
 
     /// The first time in a period that a node crashed, restarted or was paused.
-    pub fn interruption(&self, of: NodeId, from: Time, to: Time) -> Option<Time> {
+    pub fn interruption(&self, target: NodeId, from: Time, to: Time) -> Option<Time> {
         let interrupts = |fault: &Fault| match fault {
             Fault::Crash { node } | Fault::Restart { node, .. } | Fault::Pause { node } => {
-                *node == of
+                *node == target
             }
             _ => false,
         };

@@ -1,4 +1,4 @@
-//! Where nodes, clients and the table of their state stand.
+//! Lays out the nodes, the clients and the table of their state.
 
 use faultline_view::Topology;
 use faultline_view::display::{Point, Rect};
@@ -13,21 +13,21 @@ pub fn arrange(
     has_table: bool,
     pen: &Pen,
 ) -> (ClusterLayout, Option<Table>) {
-    let whole = pen.area;
+    let bounds = pen.area;
     let unit = pen.unit;
     let is_one_row = lab.nodes <= 2 || lab.columns == Some(lab.nodes);
     let (area, table) = if !has_table {
-        (whole, None)
+        (bounds, None)
     } else if is_one_row {
-        let (area, rect) = whole.split_bottom((whole.height * 0.42).min(unit * 9.0));
+        let (area, rect) = bounds.split_bottom((bounds.height * 0.42).min(unit * 9.0));
         (area, Some(Table::Beneath(rect)))
-    } else if whole.width < whole.height * 1.5 {
+    } else if bounds.width < bounds.height * 1.5 {
         let height = (lab.nodes as f32 * 1.3 + 2.3) * unit;
-        let (area, rect) = whole.split_bottom(height.min(whole.height * 0.6));
+        let (area, rect) = bounds.split_bottom(height.min(bounds.height * 0.6));
         (area, Some(Table::Rows(rect)))
     } else {
         let (area, rect) =
-            whole.split_right(whole.width * if lab.spread.is_some() { 0.34 } else { 0.44 });
+            bounds.split_right(bounds.width * if lab.spread.is_some() { 0.34 } else { 0.44 });
         (area, Some(Table::Rows(rect.split_left(unit * 0.6).1)))
     };
     let layout = match (lab.hub, lab.columns) {
@@ -47,7 +47,7 @@ fn ring(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayou
         area.height.min(area.width * 0.6) * if cluster.nodes.len() <= 2 { 0.2 } else { 0.095 };
     let radius = (largest * (6.0 / nodes as f32).min(1.0)).clamp(unit * 0.95, unit * 2.0);
     let width = area.width.min(unit * 56.0);
-    let room = Rect::around(area.center(), width / 2.0, area.height / 2.0);
+    let available = Rect::around(area.center(), width / 2.0, area.height / 2.0);
     let edge = radius + unit * 0.5;
     let margin = if has_clients {
         edge + width * 0.23
@@ -56,7 +56,7 @@ fn ring(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayou
     } else {
         edge + unit * 2.0
     };
-    let inner = room.inset(margin, radius + unit * 0.7);
+    let inner = available.inset(margin, radius + unit * 0.7);
     let inner = inner.split_bottom(unit * 0.8).0;
     let on_circle = |index: usize| {
         let turn = match nodes {
@@ -68,25 +68,27 @@ fn ring(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayou
         Point::default().at_turn(1.0, turn)
     };
     let circle: Vec<Point> = (0..nodes).map(on_circle).collect();
-    let right = circle.iter().fold(0.5, |most, at| at.x.max(most));
-    let top = circle.iter().fold(0.5, |most, at| at.y.max(most));
+    let right = circle.iter().fold(0.5, |max, at| at.x.max(max));
+    let top = circle.iter().fold(0.5, |max, at| at.y.max(max));
     let place = |at: &Point| inner.at((at.x + 1.0) / (right + 1.0), (at.y / top + 1.0) / 2.0);
     let mut places: Vec<Point> = circle.iter().map(place).collect();
     let is_left = |index: &usize| circle[*index].x + circle[*index].y * 0.01 < 0.0;
     for index in 0..cluster.nodes.len() - nodes {
-        let own = places[index];
+        let node_position = places[index];
         let side = if is_left(&index) { -1.0 } else { 1.0 };
         places.push(match nodes {
-            1 => Point::new(room.x + edge.max(width * 0.14), own.y),
+            1 => Point::new(available.x + edge.max(width * 0.14), node_position.y),
             // Keep each client close to its node, so that a partition's straight line can pass
             // between the pairs.
-            2..=6 => own.moved(side * (margin - edge), 0.0),
+            2..=6 => node_position.moved(side * (margin - edge), 0.0),
             // Space the clients evenly, because some would touch if each were level with its node.
             _ => {
                 let beside = (0..nodes).filter(|other| is_left(other) == is_left(&index));
-                let above = beside.clone().filter(|other| places[*other].y < own.y);
+                let above = beside
+                    .clone()
+                    .filter(|other| places[*other].y < node_position.y);
                 let down = (above.count() as f32 + 0.5) / beside.count() as f32;
-                room.inset(edge, 0.0).at(0.5 + side / 2.0, down)
+                available.inset(edge, 0.0).at(0.5 + side / 2.0, down)
             }
         });
     }
@@ -116,12 +118,14 @@ fn line(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayou
 
 /// Nodes in rows, each with a small client to its upper left.
 fn grid(nodes: usize, columns: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
-    let wide = area.width / columns as f32;
-    let high = area.height / nodes.div_ceil(columns) as f32;
-    let radius = (high * 0.32).min(wide * 0.2).min(pen.unit * 1.6);
+    let cell_width = area.width / columns as f32;
+    let cell_height = area.height / nodes.div_ceil(columns) as f32;
+    let radius = (cell_height * 0.32)
+        .min(cell_width * 0.2)
+        .min(pen.unit * 1.6);
     // A long line of nodes is laid out as a snake, so that its rows are linked only at their ends.
     let mut links = cluster.links.iter();
-    let winds = links.any(|link| (link.a as usize + 1, link.b as usize) == (columns, columns));
+    let is_snake = links.any(|link| (link.a as usize + 1, link.b as usize) == (columns, columns));
     let shift = if cluster.nodes.len() > nodes {
         0.66
     } else {
@@ -130,15 +134,18 @@ fn grid(nodes: usize, columns: usize, cluster: &Topology, area: Rect, pen: &Pen)
     let place = |index: usize| {
         let row = index % nodes / columns;
         let mut column = index % nodes % columns;
-        if winds && row % 2 == 1 {
+        if is_snake && row % 2 == 1 {
             column = columns - 1 - column;
         }
-        let corner = Point::new(area.x + column as f32 * wide, area.y + row as f32 * high);
-        let node = corner.moved(wide * shift, high * 0.62);
+        let corner = Point::new(
+            area.x + column as f32 * cell_width,
+            area.y + row as f32 * cell_height,
+        );
+        let node = corner.moved(cell_width * shift, cell_height * 0.62);
         if index < nodes {
             node
         } else {
-            node.moved(-(wide * 0.46).min(radius * 4.0), -high * 0.4)
+            node.moved(-(cell_width * 0.46).min(radius * 4.0), -cell_height * 0.4)
         }
     };
     let places: Vec<Point> = (0..cluster.nodes.len()).map(place).collect();

@@ -9,11 +9,11 @@ use faultline_view::mechanism::Pen;
 
 use super::super::OwnNodes;
 use super::super::knowledge::Knowledge;
-use super::BLUE;
+use super::HIGHLIGHT;
 use crate::caption::Caption;
 
 /// No more values than this are shown.
-const SHOWN_MAX: usize = 12;
+const VALUES_MAX: usize = 12;
 
 pub struct Spread {
     nodes: usize,
@@ -53,7 +53,7 @@ impl Spread {
         let sent = run.system.replicas.broadcasts.iter().enumerate();
         let lacking = sent.clone().filter(|(_, sent)| !known.is_everywhere(sent));
         let latest = sent.rev().filter(|(_, sent)| known.is_everywhere(sent));
-        let values = lacking.chain(latest).take(SHOWN_MAX).map(value).collect();
+        let values = lacking.chain(latest).take(VALUES_MAX).map(value).collect();
         let up = run
             .config()
             .servers()
@@ -69,25 +69,25 @@ impl Spread {
     /// A copy with the marked value (as in "value 7") in front; `None` if no other value is marked.
     pub fn following_marked(&self, pen: &Pen) -> Option<Self> {
         let is_marked = |value: &Value| pen.is_marked(&format!("value {}", value.value));
-        let place = self
+        let index = self
             .values
             .iter()
             .position(is_marked)
-            .filter(|place| *place > 0)?;
+            .filter(|index| *index > 0)?;
         let mut values = self.values.clone();
-        values[..=place].rotate_right(1);
+        values[..=index].rotate_right(1);
         Some(Self { values, ..*self })
     }
 
     pub fn caption(&self) -> Caption {
         let Some(Value { value, holders, .. }) = self.followed() else {
-            let words = "No value has been broadcast yet.";
-            return Caption::new(words.into(), words.into(), Tone::Ink);
+            let text = "No value has been broadcast yet.";
+            return Caption::new(text.into(), text.into(), Tone::Ink);
         };
         // A crashed node is not drawn in blue.
         if holders != 0 && holders & self.up == 0 {
             let full = format!("Value {value} has not reached any node that is still up.");
-            return Caption::new(full, format!("No live node has value {value}."), BLUE);
+            return Caption::new(full, format!("No live node has value {value}."), HIGHLIGHT);
         }
         let reached = format!(
             "has reached {} of {}.",
@@ -95,7 +95,7 @@ impl Spread {
             pluralise(self.nodes, "node")
         );
         let full = format!("Value {value}, shown in blue, {reached}");
-        Caption::new(full, format!("Value {value} {reached}"), BLUE)
+        Caption::new(full, format!("Value {value} {reached}"), HIGHLIGHT)
     }
 
     pub fn describe(&self) -> Vec<String> {
@@ -118,23 +118,23 @@ impl Spread {
         let digits = pen.small(Tone::Ink).bold().width(&widest.to_string());
         let pitch = (digits + 7.0).max(pen.unit * 1.6);
         let across = ((cell.width / pitch) as usize).max(1);
-        let room = across * ((cell.height / row + 0.01) as usize).max(1);
-        let mut shown = self.values[..room.min(self.values.len())].to_vec();
-        shown.sort_by_key(|value| value.order);
+        let capacity = across * ((cell.height / row + 0.01) as usize).max(1);
+        let mut visible = self.values[..capacity.min(self.values.len())].to_vec();
+        visible.sort_by_key(|value| value.order);
         let left = if centered {
-            cell.center().x - across.min(shown.len()) as f32 * pitch / 2.0 + 1.0
+            cell.center().x - across.min(visible.len()) as f32 * pitch / 2.0 + 1.0
         } else {
             cell.x
         };
         let followed = self.followed().map(|value| value.order);
         let height = (row - 2.0).min(pen.unit * 1.45);
-        for (index, value) in shown.iter().enumerate() {
+        for (index, value) in visible.iter().enumerate() {
             let x = left + (index % across) as f32 * pitch;
             let y = cell.y + (index / across) as f32 * row + (row - height) / 2.0;
             let tone = if !value.has(node) {
                 Tone::Bad
             } else if followed == Some(value.order) {
-                BLUE
+                HIGHLIGHT
             } else {
                 Tone::Muted
             };

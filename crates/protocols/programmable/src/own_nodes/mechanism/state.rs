@@ -92,15 +92,21 @@ pub fn fields(run: &Scene<OwnNodes>, has_values: bool) -> Vec<Field> {
     fields
 }
 
-fn add(fields: &mut Vec<Field>, run: &Scene<OwnNodes>, id: NodeId, source: Source, own: &Entries) {
-    for (key, value) in own.iter().take(FIELDS_MAX) {
+fn add(
+    fields: &mut Vec<Field>,
+    run: &Scene<OwnNodes>,
+    id: NodeId,
+    source: Source,
+    entries: &Entries,
+) {
+    for (key, value) in entries.iter().take(FIELDS_MAX) {
         let name = match (key, run.config().workload) {
             (Datum::Int(key @ 0..=1), Workload::LinKv) => register::letter(*key).into(),
             _ => shortened(&displayed(key), 14),
         };
         let is_match = |field: &Field| field.source == source && field.name == name;
-        let place = fields.iter().position(is_match).unwrap_or(fields.len());
-        if place == fields.len() {
+        let index = fields.iter().position(is_match).unwrap_or(fields.len());
+        if index == fields.len() {
             let cells = vec![None; run.config().nodes as usize];
             fields.push(Field {
                 name,
@@ -108,7 +114,7 @@ fn add(fields: &mut Vec<Field>, run: &Scene<OwnNodes>, id: NodeId, source: Sourc
                 cells,
             });
         }
-        fields[place].cells[id.index()] = Some(wordings(&readable(value)));
+        fields[index].cells[id.index()] = Some(wordings(&readable(value)));
     }
 }
 
@@ -143,8 +149,8 @@ fn wordings(value: &Datum) -> [String; 2] {
 }
 
 fn timer(run: &Scene<OwnNodes>, id: NodeId) -> Option<[String; 2]> {
-    let own = run.pending_timers().filter(|pending| pending.node == id);
-    let next = own.min_by_key(|pending| pending.due)?;
+    let timers = run.pending_timers().filter(|pending| pending.node == id);
+    let next = timers.min_by_key(|pending| pending.due)?;
     let Timer::Own { name } = next.timer else {
         return None;
     };

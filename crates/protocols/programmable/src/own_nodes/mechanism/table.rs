@@ -33,8 +33,8 @@ impl Table {
                 let style = pen.small(Tone::Muted).centered();
                 pen.text("No node has any state yet.", rect.center(), style);
             }
-            Self::Rows(_) => rows(lab, cluster, inner, pen),
-            Self::Beneath(_) => beneath(lab, cluster, layout, inner, pen),
+            Self::Rows(_) => paint_rows(lab, cluster, inner, pen),
+            Self::Beneath(_) => paint_beneath(lab, cluster, layout, inner, pen),
         }
     }
 }
@@ -48,7 +48,7 @@ fn column_width(field: &Field, wording: usize, pen: &Pen) -> f32 {
         (Source::Values, _) => unit * [19.5, 6.5][wording],
         (Source::Timer, 0) => unit * 7.5,
         (Source::Network, _) => unit * [11.0, 5.5][wording],
-        _ => cells.fold(0.0, |most, cell| style.width(&cell[wording]).max(most)),
+        _ => cells.fold(0.0, |max, cell| style.width(&cell[wording]).max(max)),
     };
     let step = unit * 1.3;
     let content = (content / step).ceil().max(2.0) * step;
@@ -56,16 +56,17 @@ fn column_width(field: &Field, wording: usize, pen: &Pen) -> f32 {
 }
 
 /// The height of the two lines above a column, in units.
-const HEAD: f32 = 2.1;
+const HEADER_HEIGHT: f32 = 2.1;
 
-/// Fields that do not fit side by side continue in another band of rows, if there is room for one.
-fn rows(lab: &Lab, cluster: &Topology, rect: Rect, pen: &mut Pen) {
+/// Draws a row for each node. Fields that do not fit side by side continue in another band of rows,
+/// if there is room for one.
+fn paint_rows(lab: &Lab, cluster: &Topology, rect: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let nodes = lab.nodes as f32;
-    let room = ((rect.height / (unit * (HEAD + 0.4 + nodes * 1.25))) as usize).max(1);
+    let capacity = ((rect.height / (unit * (HEADER_HEIGHT + 0.4 + nodes * 1.25))) as usize).max(1);
     let mut bands = Vec::new();
     let mut rest = &lab.fields[..];
-    while bands.len() < room {
+    while bands.len() < capacity {
         let widths = share_width(rest, rect.width - unit * 1.3, pen);
         if widths.is_empty() {
             break;
@@ -74,21 +75,21 @@ fn rows(lab: &Lab, cluster: &Topology, rect: Rect, pen: &mut Pen) {
         (fields, rest) = rest.split_at(widths.len());
         bands.push((fields, widths));
     }
-    let hidden = own_count(rest);
-    let needed = unit * (1.2 + bands.len() as f32 * (HEAD + nodes * 1.25));
+    let hidden = program_field_count(rest);
+    let needed = unit * (1.2 + bands.len() as f32 * (HEADER_HEIGHT + nodes * 1.25));
     let has_footer = hidden > 0 && rect.height >= needed;
     let (rect, footer) = rect.split_bottom(if has_footer { unit * 1.2 } else { 0.0 });
-    let height = (rect.height / bands.len() as f32).min(unit * (HEAD + 0.8 + nodes * 2.2));
+    let height = (rect.height / bands.len() as f32).min(unit * (HEADER_HEIGHT + 0.8 + nodes * 2.2));
     let top = rect.center().y - height * bands.len() as f32 / 2.0;
     for (index, (fields, widths)) in bands.iter().enumerate() {
         let y = top + index as f32 * height;
         let gap = if bands.len() > 1 { unit * 0.2 } else { 0.0 };
         let rect = Rect { y, height, ..rect }.inset(0.0, gap);
-        band(lab, cluster, (fields, widths), rect, pen);
+        paint_band(lab, cluster, (fields, widths), rect, pen);
     }
     if has_footer {
-        let words = format!("{} not shown", pluralise(hidden, "more field"));
-        pen.text(&words, footer.at(0.0, 0.4), pen.small(Tone::Muted));
+        let text = format!("{} not shown", pluralise(hidden, "more field"));
+        pen.text(&text, footer.at(0.0, 0.4), pen.small(Tone::Muted));
     } else if hidden > 0 {
         let corner = Point::new(rect.x, top + unit * 0.6);
         pen.text(&format!("+{hidden}"), corner, pen.small(Tone::Muted));
@@ -101,27 +102,27 @@ fn share_width(fields: &[Field], mut spare: f32, pen: &Pen) -> Vec<f32> {
     let mut widths = Vec::new();
     let mut source = None;
     for (index, field) in fields.iter().enumerate() {
-        let mut least = column_width(field, 1, pen);
+        let mut min_width = column_width(field, 1, pen);
         // Two fields get their full width if it fits: the first, which matters most, and the last
         // of the program's own, which can push out only the fields for timers and messages.
-        let has_priority = index == 0 || own_count(&fields[index..]) == 1;
+        let has_priority = index == 0 || program_field_count(&fields[index..]) == 1;
         let full = column_width(field, 0, pen);
-        if is_own(field) && has_priority && full <= spare {
-            least = full;
+        if is_program_field(field) && has_priority && full <= spare {
+            min_width = full;
         }
         if source.replace(field.source) != Some(field.source) {
-            least =
-                least.max(pen.small(Tone::Muted).width(field.source.heading()) + pen.unit * 0.6);
+            min_width = min_width
+                .max(pen.small(Tone::Muted).width(field.source.heading()) + pen.unit * 0.6);
         }
-        if least > spare {
+        if min_width > spare {
             break;
         }
-        widths.push(least);
-        spare -= least;
+        widths.push(min_width);
+        spare -= min_width;
     }
     for (field, width) in fields.iter().zip(&mut widths) {
         let more = match (column_width(field, 0, pen) - *width).max(0.0) {
-            wanted if wanted <= spare => wanted,
+            extra if extra <= spare => extra,
             _ if field.source == Source::Values => spare,
             _ => 0.0,
         };
@@ -131,10 +132,16 @@ fn share_width(fields: &[Field], mut spare: f32, pen: &Pen) -> Vec<f32> {
     widths
 }
 
-fn band(lab: &Lab, cluster: &Topology, columns: (&[Field], &[f32]), rect: Rect, pen: &mut Pen) {
+fn paint_band(
+    lab: &Lab,
+    cluster: &Topology,
+    columns: (&[Field], &[f32]),
+    rect: Rect,
+    pen: &mut Pen,
+) {
     let unit = pen.unit;
-    let pitch = (rect.height - HEAD * unit) / lab.nodes as f32;
-    let row = |node: usize| rect.y + HEAD * unit + node as f32 * pitch;
+    let pitch = (rect.height - HEADER_HEIGHT * unit) / lab.nodes as f32;
+    let row = |node: usize| rect.y + HEADER_HEIGHT * unit + node as f32 * pitch;
     for (index, node) in cluster.nodes[..lab.nodes].iter().enumerate() {
         let tone = match node.status {
             NodeStatus::Down => Tone::Bad,
@@ -154,40 +161,40 @@ fn band(lab: &Lab, cluster: &Topology, columns: (&[Field], &[f32]), rect: Rect, 
         pen.text(&field.name, at, pen.small(Tone::Ink).bold());
         for node in 0..lab.nodes {
             let rect = Rect::new(x, row(node), width - unit * 0.6, pitch);
-            cell(lab, field, node, (rect, pitch), false, pen);
+            paint_cell(lab, field, node, (rect, pitch), false, pen);
         }
         x += width;
     }
 }
 
-fn beneath(lab: &Lab, cluster: &Topology, layout: &ClusterLayout, rect: Rect, pen: &mut Pen) {
+fn paint_beneath(lab: &Lab, cluster: &Topology, layout: &ClusterLayout, rect: Rect, pen: &mut Pen) {
     let unit = pen.unit;
-    let quiet = pen.small(Tone::Muted);
+    let muted = pen.small(Tone::Muted);
     let (names, cells) = rect.split_left(Table::gutter(lab.nodes, pen) - unit * 0.5);
-    let room = ((rect.height / (unit * 1.3)) as usize).max(1);
-    let shown = if lab.fields.len() > room {
-        room - 1
+    let capacity = ((rect.height / (unit * 1.3)) as usize).max(1);
+    let visible = if lab.fields.len() > capacity {
+        capacity - 1
     } else {
         lab.fields.len()
     };
     // The values wrap onto a second or third line where there is room.
     let extra = match lab.spread {
-        Some(_) if lab.nodes > 2 => room.saturating_sub(lab.fields.len()).min(2),
+        Some(_) if lab.nodes > 2 => capacity.saturating_sub(lab.fields.len()).min(2),
         _ => 0,
     };
     // The columns of two nodes are not always under them, so they are named if there is room.
-    let is_headed = lab.nodes == 2 && room > lab.fields.len();
-    let lines = lab.fields.len().min(room) + extra + usize::from(is_headed);
+    let is_headed = lab.nodes == 2 && capacity > lab.fields.len();
+    let lines = lab.fields.len().min(capacity) + extra + usize::from(is_headed);
     let pitch = (rect.height / lines as f32).min(unit * 1.9);
     let mut y = rect.center().y - pitch * lines as f32 / 2.0;
     let width = cells.width / lab.nodes as f32;
     y += if is_headed { pitch } else { 0.0 };
-    for (index, field) in lab.fields[..shown].iter().enumerate() {
+    for (index, field) in lab.fields[..visible].iter().enumerate() {
         let on_disk = format!("{} (disk)", field.name);
         let wordings = [&*on_disk, &field.name, &shortened(&field.name, 6)];
         let wordings = &wordings[usize::from(field.source != Source::Disk)..];
         let at = Point::new(names.x, y + pitch / 2.0);
-        pen.text_within(wordings, at, quiet, names.width);
+        pen.text_within(wordings, at, muted, names.width);
         let height = match field.source {
             Source::Values => pitch * (1 + extra) as f32,
             _ => pitch,
@@ -213,26 +220,36 @@ fn beneath(lab: &Lab, cluster: &Topology, layout: &ClusterLayout, rect: Rect, pe
                     pen.small(Tone::Ink).bold().centered(),
                 );
             }
-            cell(lab, field, node, (rect.inset(2.5, 0.0), pitch), true, pen);
+            paint_cell(lab, field, node, (rect.inset(2.5, 0.0), pitch), true, pen);
         }
         y += height;
     }
-    if let count @ 1.. = own_count(&lab.fields[shown..]) {
+    if let count @ 1.. = program_field_count(&lab.fields[visible..]) {
         let at = Point::new(names.x, y + pitch / 2.0);
-        pen.text(&format!("+{count} more"), at, quiet);
+        pen.text(&format!("+{count} more"), at, muted);
     }
 }
 
 /// Whether the program itself keeps a field.
-fn is_own(field: &Field) -> bool {
+fn is_program_field(field: &Field) -> bool {
     matches!(field.source, Source::Disk | Source::Memory)
 }
 
-fn own_count(fields: &[Field]) -> usize {
-    fields.iter().filter(|field| is_own(field)).count()
+fn program_field_count(fields: &[Field]) -> usize {
+    fields
+        .iter()
+        .filter(|field| is_program_field(field))
+        .count()
 }
 
-fn cell(lab: &Lab, field: &Field, node: usize, place: (Rect, f32), centered: bool, pen: &mut Pen) {
+fn paint_cell(
+    lab: &Lab,
+    field: &Field,
+    node: usize,
+    place: (Rect, f32),
+    centered: bool,
+    pen: &mut Pen,
+) {
     let (rect, line) = place;
     let align = |style: TextStyle| if centered { style.centered() } else { style };
     let at = rect.at(if centered { 0.5 } else { 0.0 }, 0.5);

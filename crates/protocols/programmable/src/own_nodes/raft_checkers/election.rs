@@ -1,4 +1,4 @@
-//! Leader election.
+//! Checkers for Raft's leader election.
 
 use std::collections::BTreeMap;
 
@@ -27,34 +27,33 @@ pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
             } else {
                 ", when it restarted"
             };
-            let found =
-                format!("{node} went back from term {old} to term {term} at {when}{cause}.");
-            return Err(moment.breach(found).comparing(TERM));
+            let text = format!("{node} went back from term {old} to term {term} at {when}{cause}.");
+            return Err(moment.breach(text).comparing(TERM));
         }
         if !moment.leads(moment.node) {
             continue;
         }
         let (first, since) = *leaders.entry(term).or_insert((moment.node, moment.at));
         if first != moment.node {
-            let found = format!(
+            let text = format!(
                 "Term {term} has two leaders: {} from {}, and {node} from {when}.",
                 name(first),
                 seconds(since)
             );
             // Show both leaders' votes, since a node that appears in both tallies may have voted
             // twice.
-            let breach = with_votes(moment.breach(found).comparing(TERM), lab, first, since);
+            let breach = with_votes(moment.breach(text).comparing(TERM), lab, first, since);
             return Err(with_votes(breach, lab, moment.node, moment.at));
         }
         let reached = moment.nodes().filter(|id| moment.of(*id).term >= term);
         let reached: Vec<_> = reached.collect();
         if !is_majority(reached.len(), moment.states.len()) {
-            let found = format!(
+            let text = format!(
                 "{node} became the leader of term {term} at {when} without a majority's votes: \
                  only {} can have voted in that term.",
                 names(&reached)
             );
-            let breach = moment.breach(found).comparing(TERM);
+            let breach = moment.breach(text).comparing(TERM);
             return Err(with_votes(breach, lab, moment.node, moment.at).and(
                 "Are the votes cleared for each election? Does it need more than half of the \
                  nodes, each counted once and only for the current term?",
@@ -69,8 +68,8 @@ pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
 fn with_votes(breach: Breach, lab: &Lab, leader: NodeId, elected: Time) -> Breach {
     let mut replay = lab.clone();
     replay.seek(elected, u64::MAX);
-    let held = variables(replay.scene(), leader);
-    let votes = held.iter().find_map(|(variable, value)| {
+    let all_variables = variables(replay.scene(), leader);
+    let votes = all_variables.iter().find_map(|(variable, value)| {
         let variable = variable.name();
         let is_tally = match value {
             Datum::List(_) | Datum::Dict(_) => variable.contains("vote") && variable != "voted_for",
@@ -111,7 +110,7 @@ pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Breach> {
             };
             format!("{} {role} in term {}", name(*node), state.term)
         };
-        let found = format!(
+        let text = format!(
             "A majority was connected from {}, but at {} {}.",
             seconds(period.from),
             seconds(deadline),
@@ -127,7 +126,7 @@ pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Breach> {
         let node = leaderless
             .max_by_key(|node| moment.of(*node).term)
             .or(period.majority.first().copied());
-        return Err(Breach::new(found)
+        return Err(Breach::new(text)
             .at(deadline)
             .on_node(node)
             .comparing(LEADER));
@@ -141,7 +140,7 @@ pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Breach> {
         let all: Vec<_> = moment.nodes().collect();
         agreed = agreed.or_else(|| Some((agreed_leader(moment, &all)?, moment.after().term)));
         if let Some((leader, term)) = agreed.filter(|(_, term)| moment.after().term > *term) {
-            let found = format!(
+            let text = format!(
                 "All nodes followed {} in term {term} and nothing had failed, but {} started \
                  another election, for term {}, at {}.",
                 name(leader),
@@ -149,7 +148,7 @@ pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Breach> {
                 moment.after().term,
                 seconds(moment.at)
             );
-            return Err(moment.breach(found).comparing(TERM));
+            return Err(moment.breach(text).comparing(TERM));
         }
     }
     Ok(())

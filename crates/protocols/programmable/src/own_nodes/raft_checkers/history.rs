@@ -95,22 +95,23 @@ impl History {
                 let Node::Server(server) = run.node(node) else {
                     continue;
                 };
-                let kept = [&server.handlers.state, &run.disk(node).entries];
+                let stores = [&server.handlers.state, &run.disk(node).entries];
                 let is_same = |old: &[Rc<Entries>; 2]| {
-                    Rc::ptr_eq(&old[0], kept[0]) && Rc::ptr_eq(&old[1], kept[1])
+                    Rc::ptr_eq(&old[0], stores[0]) && Rc::ptr_eq(&old[1], stores[1])
                 };
                 // A restarted node has no attributes until its on_start has run.
-                let is_starting = kept[0].is_empty() && at > Time::ZERO;
+                let is_starting = stores[0].is_empty() && at > Time::ZERO;
                 if is_starting || seen[node.index()].as_ref().is_some_and(is_same) {
                     continue;
                 }
-                let is_first = seen[node.index()].replace(kept.map(Rc::clone)).is_none();
-                let state =
-                    read(run, node, kept.map(|entries| &**entries), attributes).map_err(|why| {
-                        Breach::new(format!("On {}, {why}.", name(node)))
+                let is_first = seen[node.index()].replace(stores.map(Rc::clone)).is_none();
+                let state = read(run, node, stores.map(|entries| &**entries), attributes).map_err(
+                    |reason| {
+                        Breach::new(format!("On {}, {reason}.", name(node)))
                             .at(at)
                             .on_node(node)
-                    })?;
+                    },
+                )?;
                 if is_first || state != *states[node.index()] {
                     let before = std::mem::replace(&mut states[node.index()], Rc::new(state));
                     let states = states.clone();
@@ -136,9 +137,9 @@ impl History {
     /// Like `of`, but unreadable attributes make the result undecided. That suits a safety checker,
     /// since they prove no violation.
     pub fn or_undecided(lab: &Lab, attributes: Attributes) -> Result<Self, Breach> {
-        Self::of(lab, attributes).map_err(|why| Breach {
+        Self::of(lab, attributes).map_err(|reason| Breach {
             is_undecided: true,
-            ..why
+            ..reason
         })
     }
 
@@ -167,19 +168,19 @@ fn field<'a>(entries: &'a Entries, name: &str) -> Option<&'a Datum> {
 fn read(
     run: &Scene<OwnNodes>,
     node: NodeId,
-    kept: [&Entries; 2],
+    stores: [&Entries; 2],
     attributes: Attributes,
 ) -> Result<State, String> {
     let get = |name: &str| {
-        let found = kept.iter().find_map(|entries| field(entries, name));
+        let found = stores.iter().find_map(|entries| field(entries, name));
         found.ok_or_else(|| format!("on_start does not set self.{name}, which the tests read"))
     };
-    let wrong = |name: &str, value: &Datum, wanted: &str| {
-        format!("{name} is {}, but it must be {wanted}", value.describe())
+    let type_error = |name: &str, value: &Datum, expected: &str| {
+        format!("{name} is {}, but it must be {expected}", value.describe())
     };
     let number = |name: &str| match get(name)? {
         Datum::Int(number @ 0..) => Ok(*number),
-        other => Err(wrong(name, other, "an integer from 0")),
+        other => Err(type_error(name, other, "an integer from 0")),
     };
     let mut state = State {
         term: number(TERM)?,
@@ -190,12 +191,12 @@ fn read(
     let is_leader = |id: &NodeId| matches!(leader, Datum::Text(text) if *text == *run.name(*id));
     state.leader = run.config().servers().find(is_leader);
     if state.leader.is_none() && *leader != Datum::None {
-        return Err(wrong(LEADER, leader, "a node's id or None"));
+        return Err(type_error(LEADER, leader, "a node's id or None"));
     }
     if attributes == Attributes::Log {
         state.log = match get(LOG)? {
             Datum::List(items) => items.iter().map(entry).collect::<Result<_, _>>()?,
-            other => return Err(wrong(LOG, other, "a list")),
+            other => return Err(type_error(LOG, other, "a list")),
         };
         state.committed = number("committed")? as usize;
     }

@@ -1,4 +1,4 @@
-//! Log replication. Indexes in messages start at 1, as in the Raft paper.
+//! Checkers for Raft's log replication. Indexes in error messages start at 1, as in the Raft paper.
 
 use std::collections::BTreeMap;
 
@@ -32,13 +32,13 @@ pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Breach> {
                 } else {
                     format!("with a different command: {}", contrast(entry, first))
                 };
-                let found = format!(
+                let text = format!(
                     "{} stored entry {index} of term {term}. At {}, {} has it {difference}.",
                     name(holder),
                     seconds(moment.at),
                     name(moment.node)
                 );
-                return Err(moment.breach(found).comparing(LOG));
+                return Err(moment.breach(text).comparing(LOG));
             }
             previous = term;
         }
@@ -46,7 +46,8 @@ pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-/// "[2, "a"] instead of [1, "b"]". Long entries are quoted from just before they differ.
+/// Quotes two entries that differ, as in "[2, "a"] instead of [1, "b"]". Long entries are quoted
+/// from just before they differ.
 fn contrast(found: &Entry, expected: &Entry) -> String {
     let texts = [found, expected].map(|entry| readable(&entry.content).to_string());
     let pairs = texts[0].chars().zip(texts[1].chars());
@@ -79,14 +80,14 @@ pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Breach> {
         let at = moment.at;
         let state = moment.after();
         let Some(committed) = state.log.get(..state.committed) else {
-            let found = format!(
+            let text = format!(
                 "At {}, {} has committed up to index {}, but its log ends at index {}.",
                 seconds(at),
                 name(node),
                 state.committed,
                 state.log.len()
             );
-            return Err(moment.breach(found).comparing(LOG));
+            return Err(moment.breach(text).comparing(LOG));
         };
         let new = committed.iter().skip(commits.len());
         commits.extend(new.map(|entry| Commit {
@@ -95,16 +96,16 @@ pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Breach> {
             term: state.term,
             at,
         }));
-        for (place, commit) in commits.iter().enumerate() {
-            if let Some(problem) = violation_of(moment, place, commit) {
-                let found = format!(
+        for (index, commit) in commits.iter().enumerate() {
+            if let Some(problem) = violation_of(moment, index, commit) {
+                let text = format!(
                     "{} committed entry {} (term {}) at {}, but {problem}.",
                     name(commit.node),
-                    place + 1,
+                    index + 1,
                     commit.entry.term,
                     seconds(commit.at)
                 );
-                return Err(moment.breach(found).comparing(LOG));
+                return Err(moment.breach(text).comparing(LOG));
             }
         }
     }
@@ -112,16 +113,16 @@ pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Breach> {
 }
 
 /// Describes how a committed entry has been lost or contradicted at this moment, if it has.
-fn violation_of(moment: &Moment, place: usize, commit: &Commit) -> Option<String> {
-    let has = |node: &NodeId| moment.of(*node).log.get(place) == Some(commit.entry);
+fn violation_of(moment: &Moment, index: usize, commit: &Commit) -> Option<String> {
+    let has = |node: &NodeId| moment.of(*node).log.get(index) == Some(commit.entry);
     let node = || name(moment.node);
     let when = || seconds(moment.at);
-    if place < moment.after().committed && !has(&moment.node) {
+    if index < moment.after().committed && !has(&moment.node) {
         return Some(format!(
             "at {} {} has a different entry committed there: {}",
             when(),
             node(),
-            contrast(&moment.after().log[place], commit.entry)
+            contrast(&moment.after().log[index], commit.entry)
         ));
     }
     let is_later_leader = |id: &NodeId| moment.leads(*id) && moment.of(*id).term > commit.term;
@@ -174,7 +175,7 @@ pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Breach> {
                 }
                 None => "there is no leader".into(),
             };
-            let found = format!(
+            let text = format!(
                 "{} were connected from {} to {}, but {} had not committed entry {} by then. \
                  Its log ends at index {}, and {leader}.",
                 names(&period.majority),
@@ -184,7 +185,7 @@ pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Breach> {
                 known + 1,
                 end.of(node).log.len()
             );
-            return Err(Breach::new(found)
+            return Err(Breach::new(text)
                 .at(from + limit)
                 .on_node(node)
                 .comparing(LOG));

@@ -24,14 +24,14 @@ pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Breach> {
             );
             let is_inside = |end: &Time| start(operation) >= period.from && *end <= period.to;
             if let Some(end) = end(operation).filter(|end| is_write && is_inside(end)) {
-                let found = format!(
+                let text = format!(
                     "{} was acknowledged at {}, although no majority had been connected since {}. \
                      At most half of the nodes can have stored it.",
-                    described(lab, operation),
+                    describe_write(lab, operation),
                     seconds(end),
                     seconds(period.from)
                 );
-                return Err(at_first(Breach::new(found).at(end), lab, |request| {
+                return Err(at_first(Breach::new(text).at(end), lab, |request| {
                     request.client == NodeId(operation.client as u32) && request.end == Some(end)
                 }));
             }
@@ -52,13 +52,13 @@ pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Breach> {
         for from in [period.from].into_iter().chain(starts) {
             let to = from + limit;
             if to <= period.to && !answers.iter().any(|at| from < *at && *at <= to) {
-                let found = format!(
+                let text = format!(
                     "{} were running and connected, but no read or write succeeded from {} to {}.",
                     names(&period.majority),
                     seconds(from),
                     seconds(to)
                 );
-                let breach = Breach::new(found).at(to).on_node(period.majority[0]);
+                let breach = Breach::new(text).at(to).on_node(period.majority[0]);
                 return Err(at_first(breach, lab, |request| {
                     period.majority.contains(&request.node)
                         && request.received.is_some_and(|at| (from..to).contains(&at))
@@ -70,10 +70,10 @@ pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-/// Points a breach at the first request that matches `is_wanted`.
-fn at_first(breach: Breach, lab: &Lab, is_wanted: impl Fn(&Request) -> bool) -> Breach {
+/// Points a breach at the first request that matches `predicate`.
+fn at_first(breach: Breach, lab: &Lab, predicate: impl Fn(&Request) -> bool) -> Breach {
     let mut requests = lab.scene::<OwnNodes>().system.judge.history.iter();
-    match requests.find(|request| is_wanted(request)) {
+    match requests.find(|request| predicate(request)) {
         Some(request) => at_request(breach, lab, request),
         None => breach,
     }
@@ -87,8 +87,8 @@ fn end(operation: &Operation) -> Option<Time> {
     operation.end.map(Time::from_nanos)
 }
 
-/// E.g. "c2's write of x = 3".
-fn described(lab: &Lab, operation: &Operation) -> String {
+/// Describes a write or a compare-and-set, as in "c2's write of x = 3".
+fn describe_write(lab: &Lab, operation: &Operation) -> String {
     let client = lab
         .scene::<OwnNodes>()
         .name(NodeId(operation.client as u32));

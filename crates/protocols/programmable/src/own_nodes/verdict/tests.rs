@@ -1,4 +1,5 @@
-//! Each workload's checker, given what two clients report about two nodes.
+//! Tests each workload's checker, by feeding it the requests and outcomes of two clients and two
+//! nodes.
 
 use faultline_linearizability::{Action, Operation};
 use faultline_runtime::code::Datum;
@@ -110,15 +111,15 @@ impl Run {
 
     /// Ends the workload, and compares the outcome and its explanation.
     #[track_caller]
-    fn expect(self, (goal, is_wrong): (LivenessState, bool), words: &str) {
+    fn expect(self, (goal, is_wrong): (LivenessState, bool), phrase: &str) {
         let Self(lab, _) = self.end();
         let (passed, wording) = lab.verdict();
         let reason = format!("{}\n{}", wording.reason, wording.sentence);
-        assert!(reason.contains(words), "{reason}");
+        assert!(reason.contains(phrase), "{reason}");
         assert_eq!(passed, goal == LivenessState::Met, "{reason}");
         assert_eq!(lab.goal(), goal, "{reason}");
         assert_eq!(!lab.is_right(), is_wrong, "{reason}");
-        assert_eq!(lab.is_undecided(), words == UNDECIDED);
+        assert_eq!(lab.is_undecided(), phrase == UNDECIDED);
     }
 
     #[track_caller]
@@ -230,7 +231,7 @@ fn a_counter_may_include_unanswered_additions_but_not_refused_ones() {
 }
 
 #[test]
-fn a_store_is_right_wrong_or_undecided() {
+fn a_store_history_is_linearizable_not_linearizable_or_undecided() {
     let store = || Run::of("lin-kv").request(0, register::read(0), total(2));
     let write_then_read = |read: &str| {
         let value = Some("1".into());

@@ -1,11 +1,11 @@
-//! The clients' operations, one per line, as `faultline history` reads them.
+//! Exports the clients' operations, one per line, in the format that `faultline history` reads.
 
 use faultline_input::records::HistoryLine;
 use faultline_linearizability::{Action, Model, Operation};
 use faultline_systems::Lab;
 use serde_json::{Value, json};
 
-use crate::{ExportError, line, transactions};
+use crate::{ExportError, transactions, write_json_line};
 
 fn record(operation: &Operation, model: Model) -> HistoryLine {
     let [read, write] = match model {
@@ -38,7 +38,7 @@ pub(crate) fn text(lab: &Lab) -> Result<String, ExportError> {
     if !transactions.is_empty() {
         let mut out = String::new();
         let id = format!("{} seed {}", lab.info().name, lab.seed());
-        line(&transactions::history(id, &transactions), &mut out);
+        write_json_line(&transactions::history(id, &transactions), &mut out);
         return Ok(out);
     }
     let operations = lab.operations();
@@ -47,7 +47,7 @@ pub(crate) fn text(lab: &Lab) -> Result<String, ExportError> {
     };
     let mut out = String::new();
     for operation in &operations {
-        line(&record(operation, model), &mut out);
+        write_json_line(&record(operation, model), &mut out);
     }
     Ok(out)
 }

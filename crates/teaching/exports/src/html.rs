@@ -13,7 +13,7 @@ use faultline_view::theme::Theme;
 /// Pixels between panes.
 const GAP: f32 = 48.0;
 /// The width in pixels below which a stage stacks its panes vertically.
-const NARROW: f32 = 700.0;
+const STACK_BELOW_WIDTH: f32 = 700.0;
 /// The longest formula, in characters, that is kept on one line. Longer ones may wrap to fit a
 /// phone.
 const FORMULA_MAX: usize = 20;
@@ -22,13 +22,13 @@ const OPERATORS: [&str; 14] = [
 ];
 const UNITS: &str = "ns µs ms s min h millisecond second minute hour day bit byte KB MB GB %";
 
-/// An element around HTML. `start` is its name, perhaps with attributes.
+/// Wraps the HTML `inner` in an element. `start` is the element's name, perhaps with attributes.
 pub fn element(start: &str, inner: &str) -> String {
     let (name, _) = start.split_once(' ').unwrap_or((start, ""));
     format!("<{start}>{inner}</{name}>")
 }
 
-/// A page that stands alone.
+/// A self-contained HTML document, with its CSS inline.
 pub fn document(title: &str, css: &str, body: &str) -> String {
     let title = escaped(title);
     format!(
@@ -172,12 +172,13 @@ pub fn definitions(terms: &[Term]) -> String {
 
 /// The stage at the cursor in light colours, laid out for a size; it shrinks to the available
 /// width.
-pub fn stage(session: &Session, whole: Size) -> String {
+pub fn stage(session: &Session, stage_size: Size) -> String {
     let panes = 0..session.pane_count();
     let views: Vec<_> = panes.map(|pane| session.view(pane)).collect();
-    let Size { width, height, .. } = whole;
+    let Size { width, height, .. } = stage_size;
     let count = views.len() as f32;
-    let stacked = width < NARROW || session.lesson().is_some_and(|lesson| lesson.stacked);
+    let stacked =
+        width < STACK_BELOW_WIDTH || session.lesson().is_some_and(|lesson| lesson.stacked);
     let size = if stacked {
         Size::new(width, height / count)
     } else {
@@ -188,11 +189,11 @@ pub fn stage(session: &Session, whole: Size) -> String {
     Stage::new(views.iter().map(|view| (view, size)), &marks).paint(&mut lists);
     let pictures = views.iter().zip(&lists).map(|(view, list)| {
         let title = sentences::headline(view).unwrap_or_else(|| "The stage".to_owned());
-        let words = Description {
+        let description = Description {
             title: &title,
             description: "",
         };
-        svg::write(list, size, &Theme::LIGHT, words)
+        svg::write(list, size, &Theme::LIGHT, description)
     });
     let start = if stacked {
         "figure class='drawing stacked'"

@@ -8,7 +8,7 @@ use faultline_view::Label;
 use serde::{Serialize, Serializer};
 use serde_json::Number;
 
-use crate::line;
+use crate::write_json_line;
 
 /// The first pane's figures with the fingerprint of the whole run and, where there are several
 /// panes, every pane's figures with its own.
@@ -200,7 +200,7 @@ pub(crate) fn text(session: &Session) -> String {
     let panes = if several { session.pane_count() } else { 0 };
     let commands = session.commands().into_iter();
     let mut out = String::new();
-    line(
+    write_json_line(
         &Object {
             first: Figures::of(session, 0, session.fingerprint()),
             panes: (0..panes).map(pane).collect(),

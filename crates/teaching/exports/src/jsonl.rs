@@ -1,4 +1,4 @@
-//! The trace, one JSON object a line.
+//! Exports the trace, one JSON object per line.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,7 @@ use faultline_view::Label;
 use serde::{Serialize, Serializer};
 
 use crate::replay::Replay;
-use crate::{ExportError, Progress, line};
+use crate::{ExportError, Progress, write_json_line};
 
 /// A trace being written.
 pub(crate) struct Lines(Replay);
@@ -25,7 +25,7 @@ impl Lines {
         out: &mut String,
     ) -> Result<Progress, ExportError> {
         self.0.step(max_events, &mut |entry| {
-            line(&Line::from(entry), out);
+            write_json_line(&Line::from(entry), out);
             Ok(())
         })
     }
@@ -101,7 +101,7 @@ mod tests {
             ],
         };
         let mut out = String::new();
-        super::line(&Line::from(&entry), &mut out);
+        super::write_json_line(&Line::from(&entry), &mut out);
         assert_eq!(
             out,
             "{\"id\":7,\"cause\":3,\"at\":1000000,\"node\":\"A\",\"kind\":\"sent\",\

@@ -172,7 +172,7 @@ fn lab(session: &Session, pane: usize) -> Result<&Lab, ExportError> {
 }
 
 /// Writes a value as JSON on one line.
-fn line(value: &impl Serialize, out: &mut String) {
+fn write_json_line(value: &impl Serialize, out: &mut String) {
     // Plain data with string keys always serialises.
     out.push_str(&serde_json::to_string(value).unwrap_or_default());
     out.push('\n');
@@ -205,10 +205,10 @@ impl Progress {
 
 /// An export being written.
 pub struct Export {
-    work: Work,
+    work: Writer,
 }
 
-enum Work {
+enum Writer {
     /// Short enough to be made at once.
     Text(String),
     Lines(jsonl::Lines),
@@ -228,15 +228,15 @@ impl Export {
             return Err(ExportError::OnItsWay);
         }
         let work = match format {
-            Format::Json => Work::Text(json::text(session)),
-            Format::JsonLines => Work::Lines(jsonl::Lines::of(session, pane)?),
-            Format::ShiViz => Work::Log(shiviz::Log::of(session, pane)?),
-            Format::History => Work::Text(history::text(lab(session, pane)?)?),
-            Format::Csv { every: None } => Work::Text(csv::at_cursor(session)),
+            Format::Json => Writer::Text(json::text(session)),
+            Format::JsonLines => Writer::Lines(jsonl::Lines::of(session, pane)?),
+            Format::ShiViz => Writer::Log(shiviz::Log::of(session, pane)?),
+            Format::History => Writer::Text(history::text(lab(session, pane)?)?),
+            Format::Csv { every: None } => Writer::Text(csv::at_cursor(session)),
             Format::Csv { every: Some(every) } => {
-                Work::Series(Box::new(csv::Series::of(session, every)?))
+                Writer::Series(Box::new(csv::Series::of(session, every)?))
             }
-            Format::RunFile => Work::Text(session.saved().to_file()?),
+            Format::RunFile => Writer::Text(session.saved().to_file()?),
         };
         Ok(Self { work })
     }
@@ -247,13 +247,13 @@ impl Export {
     /// A run that is too long for the format. The output so far is then incomplete.
     pub fn step(&mut self, max_events: u64, out: &mut String) -> Result<Progress, ExportError> {
         match &mut self.work {
-            Work::Text(text) => {
+            Writer::Text(text) => {
                 out.push_str(&std::mem::take(text));
                 Ok(Progress::DONE)
             }
-            Work::Lines(lines) => lines.step(max_events, out),
-            Work::Log(log) => log.step(max_events, out),
-            Work::Series(series) => series.step(max_events, out),
+            Writer::Lines(lines) => lines.step(max_events, out),
+            Writer::Log(log) => log.step(max_events, out),
+            Writer::Series(series) => series.step(max_events, out),
         }
     }
 

@@ -13,7 +13,7 @@ use crate::{ExportError, Progress};
 
 /// The number of events between reads of the trace. Even if all of them were broadcasts, which
 /// write the most entries, the lab would keep far more entries than they write.
-const EVENTS_AT_ONCE: u64 = 200;
+const EVENTS_PER_BATCH: u64 = 200;
 /// How many entries are read at a time. They take more memory as text than they do in the lab.
 const PAGE_ENTRIES: usize = 1_000;
 
@@ -38,7 +38,7 @@ impl Replay {
         })
     }
 
-    /// Where it ends.
+    /// The simulated time at which the replay ends.
     pub(crate) fn until(&self) -> Time {
         self.until
     }
@@ -51,8 +51,8 @@ impl Replay {
     ) -> Result<Progress, ExportError> {
         let mut left = max_events.max(1);
         loop {
-            let progress = self.lab.seek(self.until, left.min(EVENTS_AT_ONCE));
-            self.take_out(visit)?;
+            let progress = self.lab.seek(self.until, left.min(EVENTS_PER_BATCH));
+            self.visit_new_entries(visit)?;
             if self.next > self.last {
                 return Ok(Progress::DONE);
             }
@@ -69,7 +69,7 @@ impl Replay {
         }
     }
 
-    fn take_out(
+    fn visit_new_entries(
         &mut self,
         visit: &mut dyn FnMut(&LogEntry) -> Result<(), ExportError>,
     ) -> Result<(), ExportError> {

@@ -65,7 +65,7 @@ struct Clocks {
     /// Hosts in the order in which they first act.
     hosts: Vec<Host>,
     /// Each host's index, by node name. The key `None` is for entries that belong to no node.
-    known: LiteMap<Option<Label>, usize>,
+    index_by_node: LiteMap<Option<Label>, usize>,
     /// Each entry's vector clock, starting with id 1. A clock has a component for every host known
     /// at that time.
     all: Vec<Box<[u32]>>,
@@ -93,7 +93,7 @@ impl Clocks {
         let host = &mut self.hosts[index];
         host.clock.resize(count, 0);
         let cause = entry.cause.and_then(|id| id.checked_sub(1));
-        if let Some(cause) = cause.and_then(|place| self.all.get(place as usize)) {
+        if let Some(cause) = cause.and_then(|cause_index| self.all.get(cause_index as usize)) {
             for (own, inherited) in host.clock.iter_mut().zip(cause) {
                 *own = (*own).max(*inherited);
             }
@@ -111,18 +111,19 @@ impl Clocks {
             }
         }
         out.push_str("}\n");
-        event(entry, out);
+        write_event(entry, out);
         out.push('\n');
         self.all.push(clock);
         true
     }
 
     fn host_of(&mut self, entry: &LogEntry) -> usize {
-        if let Some(&index) = self.known.get(&entry.node) {
+        if let Some(&index) = self.index_by_node.get(&entry.node) {
             return index;
         }
         let name = self.free_name(entry.node.as_deref().unwrap_or(NETWORK_HOST));
-        self.known.insert(entry.node.clone(), self.hosts.len());
+        self.index_by_node
+            .insert(entry.node.clone(), self.hosts.len());
         self.hosts.push(Host {
             quoted: quoted(&name),
             name,
@@ -131,7 +132,8 @@ impl Clocks {
         self.hosts.len() - 1
     }
 
-    /// "Node A" as "Node_A", or as "Node_A_2" where that is taken.
+    /// A unique host name without white space: "Node A" becomes "Node_A", or "Node_A_2" if that
+    /// name is taken.
     fn free_name(&self, node: &str) -> String {
         // ShiViz's parser also treats U+FEFF as white space, which Rust does not.
         let is_space = |c: char| c.is_whitespace() || c.is_control() || c == '\u{feff}';
@@ -150,7 +152,7 @@ impl Clocks {
 }
 
 /// An entry's description, on one line: `delivered Transfer 2.17 peer=B key=key_7 @1.5s`.
-fn event(entry: &LogEntry, out: &mut String) {
+fn write_event(entry: &LogEntry, out: &mut String) {
     let mut text = entry.kind.to_owned();
     let mut add = |word: &str| {
         if !word.is_empty() {

@@ -1,4 +1,5 @@
-//! Transactions, a history a line, as `faultline history --model transactions` reads them.
+//! Exports transactions, one history per line, in the format that `faultline history --model
+//! transactions` reads.
 
 use faultline_input::records::{TransactionRecord, TransactionsLine};
 use faultline_isolation::{Action, Operation, Outcome, Transaction};

@@ -41,7 +41,7 @@ pub use playgrounds::{Playgrounds, playgrounds};
 /// skipped.
 pub const ORIGINAL_SUFFIX: &str = ".orig";
 /// Files and folders that Python and file managers leave behind.
-const CLUTTER: [&str; 4] = ["__pycache__", "__MACOSX", "Thumbs.db", "desktop.ini"];
+const IGNORED_NAMES: [&str; 4] = ["__pycache__", "__MACOSX", "Thumbs.db", "desktop.ini"];
 /// This file lets git keep the empty folder for edited lessons. It is not part of a course.
 const EDITS_README: &str = "edits/README.md";
 /// The largest file read, bytes. A lesson is text.
@@ -75,7 +75,7 @@ fn read_below(
     files: &mut Files,
 ) -> Result<(), String> {
     let unreadable =
-        |path: &Path, why: &dyn Display| format!("cannot read {}: {why}", path.display());
+        |path: &Path, reason: &dyn Display| format!("cannot read {}: {reason}", path.display());
     let entries = disk.list(folder);
     for Entry { name, bytes } in entries.map_err(|error| unreadable(folder, &error))? {
         let path = folder.join(&name);
@@ -84,16 +84,16 @@ fn read_below(
         };
         // Editors and file managers leave their own files about.
         let is_backup = name.ends_with('~') || name.ends_with(ORIGINAL_SUFFIX);
-        if name.starts_with('.') || is_backup || CLUTTER.contains(&name) {
+        if name.starts_with('.') || is_backup || IGNORED_NAMES.contains(&name) {
             continue;
         }
-        let within = format!("{prefix}{name}");
-        if within == EDITS_README {
+        let relative_path = format!("{prefix}{name}");
+        if relative_path == EDITS_README {
             continue;
         }
         let Some(bytes) = bytes else {
             if depth < DEPTH_MAX {
-                read_below(disk, &path, &format!("{within}/"), depth + 1, files)?;
+                read_below(disk, &path, &format!("{relative_path}/"), depth + 1, files)?;
             }
             continue;
         };
@@ -105,7 +105,7 @@ fn read_below(
             .read(&path)
             .map_err(|error| unreadable(&path, &error))?;
         let text = text::decode(&bytes).map_err(|error| unreadable(&path, &error))?;
-        files.insert(within, text);
+        files.insert(relative_path, text);
     }
     Ok(())
 }

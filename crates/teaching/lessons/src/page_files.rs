@@ -114,8 +114,8 @@ pub fn page_files_of(
         .map(|course| selection.apply_edits(&course));
     let applied = applied.unwrap_or_default();
     for lesson in &course.lessons {
-        let mut shown = lesson.clone();
-        let order = arrange_options(sources, &mut shown);
+        let mut displayed_lesson = lesson.clone();
+        let order = arrange_options(sources, &mut displayed_lesson);
         let goals = goals_of(sources, lesson);
         let questions = questions_of(sources, lesson);
         let sweeps = sweeps_of(sources, lesson);
@@ -126,7 +126,7 @@ pub fn page_files_of(
         files.push((
             format!("{}.bin", lesson.slug),
             encoded(&(
-                shown,
+                displayed_lesson,
                 order,
                 lead_in_sentences_of(sources, lesson),
                 ids,
@@ -190,12 +190,12 @@ fn without_spoilers(sources: &Files, course: &Course) -> Course {
     let mut course = course.clone();
     for lesson in &mut course.lessons {
         if let Some(incident) = incident_of(sources, lesson) {
-            let early = lesson
+            let steps_before_diagnosis = lesson
                 .steps
                 .iter()
                 .take_while(|step| step.id != incident.diagnosis)
                 .count();
-            lesson.steps.truncate(early);
+            lesson.steps.truncate(steps_before_diagnosis);
             lesson.remember.clear();
         } else if let Some(brief) = brief_step_of(sources, lesson) {
             lesson.steps.truncate(brief + 1);

@@ -1,4 +1,7 @@
 //! A sweep's list of runs, and the results that have arrived so far.
+//!
+//! A *stop* is one value of the parameter on the horizontal axis. Each line of the chart has a run
+//! for every stop and seed.
 
 use std::sync::OnceLock;
 
@@ -114,7 +117,7 @@ impl Curves {
     }
 
     /// A run's line, stop and seed.
-    fn place_of(&self, run: usize) -> (usize, usize, u64) {
+    fn coordinates_of(&self, run: usize) -> (usize, usize, u64) {
         let lines = self.plan.lines.len();
         let stops = self.stops.len();
         let seed = self.plan.run.seed + (run / (lines * stops)) as u64;
@@ -136,7 +139,7 @@ impl Curves {
 
     /// The run with a number below [`Curves::run_count`].
     pub fn run(&self, run: usize) -> Run {
-        let (line, stop, seed) = self.place_of(run);
+        let (line, stop, seed) = self.coordinates_of(run);
         Run {
             seed,
             ..self.run_at(line, stop)
@@ -166,12 +169,12 @@ impl Curves {
 
     /// The metric that is plotted of a run.
     pub fn metric_of(&self, run: usize) -> &str {
-        self.plan.metric_of(self.place_of(run).0)
+        self.plan.metric_of(self.coordinates_of(run).0)
     }
 
     /// A run's distinguishing settings, for a message: `rate=20, policy=random, seed 1`.
     pub fn run_name(&self, run: usize) -> String {
-        let (line, stop, seed) = self.place_of(run);
+        let (line, stop, seed) = self.coordinates_of(run);
         let mut name = format!("{}={}", self.plan.param, self.plan.values[stop]);
         for (param, value) in &self.plan.lines[line].set {
             name += &format!(", {param}={value}");
@@ -191,15 +194,15 @@ impl Curves {
     /// Takes over another sweep's results if it has the same runs, so that choosing another metric
     /// or more seeds repeats nothing.
     pub fn reuse(&mut self, other: &Self) {
-        let own = &self.plan;
+        let ours = &self.plan;
         let theirs = &other.plan;
-        if (&own.run, &own.param, &own.values, &own.lines)
+        if (&ours.run, &ours.param, &ours.values, &ours.lines)
             == (&theirs.run, &theirs.param, &theirs.values, &theirs.lines)
-            && (own.metric == theirs.metric || is_always_kept(&own.metric))
+            && (ours.metric == theirs.metric || is_always_kept(&ours.metric))
         {
-            for (own, theirs) in self.results.iter_mut().zip(&other.results) {
+            for (ours, theirs) in self.results.iter_mut().zip(&other.results) {
                 if let Some(Ok(_)) = theirs {
-                    own.clone_from(theirs);
+                    ours.clone_from(theirs);
                 }
             }
         }
@@ -208,8 +211,8 @@ impl Curves {
     /// Why the first run that failed did so.
     pub fn failure(&self) -> Option<String> {
         self.results.iter().enumerate().find_map(|(run, result)| {
-            let why = result.as_ref()?.as_ref().err()?;
-            Some(format!("with {}: {why}", self.run_name(run)))
+            let reason = result.as_ref()?.as_ref().err()?;
+            Some(format!("with {}: {reason}", self.run_name(run)))
         })
     }
 
@@ -229,18 +232,20 @@ impl Curves {
     pub(crate) fn sample(&self, run: usize, metric: &str) -> Option<(u64, f64)> {
         let numbers = self.results[run].as_ref()?.as_ref().ok()?;
         let value = numbers.iter().find(|(name, _)| name == metric)?.1.value();
-        value.is_finite().then(|| (self.place_of(run).2, value))
+        value
+            .is_finite()
+            .then(|| (self.coordinates_of(run).2, value))
     }
 
     /// How a run ended, if it has a result and that is not complete.
     pub(crate) fn unfinished_run(&self, run: usize) -> Option<Unfinished> {
-        let seed = self.place_of(run).2;
+        let seed = self.coordinates_of(run).2;
         match self.results[run].as_ref()? {
             Ok(numbers) => Some(Unfinished::of(seed, early_end(numbers)?)),
-            Err(why) => Some(Unfinished {
+            Err(reason) => Some(Unfinished {
                 seed,
                 at: None,
-                cause: why.clone(),
+                cause: reason.clone(),
             }),
         }
     }

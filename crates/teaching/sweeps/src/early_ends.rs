@@ -12,8 +12,9 @@ use serde::Serialize;
 /// A sentence names at most this many seeds.
 const MAX_SEEDS: usize = 5;
 
-/// "3.7 s", or "3.4 to 12.0 s"; none if there are no times.
-pub(crate) fn span_of(times: impl Iterator<Item = Time> + Clone) -> Option<String> {
+/// Formats the range of `times`, such as "3.7 s" or "3.4 to 12.0 s". Returns `None` if there are no
+/// times.
+pub(crate) fn format_time_range(times: impl Iterator<Item = Time> + Clone) -> Option<String> {
     let ends = [times.clone().min()?, times.max()?];
     Some(match ends.map(|at| format!("{:.1}", at.as_secs_f64())) {
         [first, last] if first == last => format!("{first} s"),
@@ -75,7 +76,8 @@ impl Display for EarlyEnds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let count = self.runs.len();
         let first = &self.runs[0];
-        let times = span_of(self.runs.iter().filter_map(|run| run.at)).unwrap_or_default();
+        let times =
+            format_time_range(self.runs.iter().filter_map(|run| run.at)).unwrap_or_default();
         write!(f, "{count} of {} runs ended early, at {times}", self.total)?;
         if (2..=MAX_SEEDS).contains(&count) {
             let seeds = listed(self.runs.iter().map(|run| run.seed), "and");

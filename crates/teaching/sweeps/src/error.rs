@@ -8,7 +8,7 @@ use std::fmt::Display;
 pub struct SweepError(pub(crate) String);
 
 impl SweepError {
-    pub(crate) fn of(why: impl Display) -> Self {
-        Self(why.to_string())
+    pub(crate) fn of(reason: impl Display) -> Self {
+        Self(reason.to_string())
     }
 }

@@ -10,12 +10,12 @@ use faultline_systems::{
 use crate::error::SweepError;
 use crate::load_axis::{self, LOAD, LoadAxis};
 use crate::plan::Plan;
-use crate::suggest::{ALONG_AXIS, FOR_LINES, including, values_around};
+use crate::suggest::{AXIS_VALUE_COUNT, LINE_VALUE_COUNT, including, values_around};
 use crate::values::{self, magnitude};
 use crate::words::{metric_label, with_unit};
 
 /// The value of the lines field that keeps the lines which the author defined.
-const OWN_LINES: &str = "*";
+const AUTHORS_LINES: &str = "*";
 /// The default number of seeds. Slow sweeps use `SEEDS_IF_SLOW`: Python is much slower than Rust,
 /// and a design has many more events.
 const SEEDS: u64 = 5;
@@ -23,7 +23,7 @@ const SEEDS_IF_SLOW: u64 = 2;
 /// A metric of each node is offered for this many nodes.
 const MAX_NODES: usize = 9;
 /// The least time that a run goes on after its last command.
-const AFTERMATH: Span = Span::from_secs(2);
+const TIME_AFTER_LAST_COMMAND: Span = Span::from_secs(2);
 
 /// A field of the [`Form`].
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -62,8 +62,8 @@ impl Form {
         let run = session.titled_run();
         let values = session.lab(0).values();
         let last = run.commands.last().map(|last| Time::from_nanos(last.at));
-        let usual_end =
-            (Time::ZERO + session.duration()).max(last.map_or(Time::ZERO, |at| at + AFTERMATH));
+        let usual_end = (Time::ZERO + session.duration())
+            .max(last.map_or(Time::ZERO, |at| at + TIME_AFTER_LAST_COMMAND));
         let end_of =
             |pane| designs::trial_end(session.lab(pane).values(), last.unwrap_or(Time::ZERO));
         let end = (0..session.pane_count())
@@ -132,7 +132,7 @@ impl Form {
                 param,
                 plan.lines.iter().map(|line| &*line.set[0].1).collect(),
             ),
-            None => (if is_own { OWN_LINES } else { "" }, Vec::new()),
+            None => (if is_own { AUTHORS_LINES } else { "" }, Vec::new()),
         };
         let load = LoadAxis::of(session.system(), &plan);
         let (param, values) = if load.is_some() && plan.style.x.label == load_axis::LABEL {
@@ -167,7 +167,7 @@ impl Form {
         text.trim().clone_into(&mut self.texts[field as usize]);
         match field {
             Field::Param => {
-                self.set(Field::Values, &self.values_for(text, ALONG_AXIS));
+                self.set(Field::Values, &self.values_for(text, AXIS_VALUE_COUNT));
                 if self
                     .choices(Field::By)
                     .iter()
@@ -176,7 +176,7 @@ impl Form {
                     self.set(Field::By, "");
                 }
             }
-            Field::By => self.set(Field::ByValues, &self.values_for(text, FOR_LINES)),
+            Field::By => self.set(Field::ByValues, &self.values_for(text, LINE_VALUE_COUNT)),
             _ => {}
         }
     }
@@ -216,7 +216,7 @@ impl Form {
 
     /// Whether a field applies at all.
     pub fn has(&self, field: Field) -> bool {
-        field != Field::ByValues || !matches!(self.get(Field::By), "" | OWN_LINES)
+        field != Field::ByValues || !matches!(self.get(Field::By), "" | AUTHORS_LINES)
     }
 
     /// The values and labels from which a field is chosen; none for one that is typed.
@@ -242,7 +242,7 @@ impl Form {
                     None => name != param,
                 };
                 let Plan { lines, run, .. } = &self.first;
-                let has_own = self.first.second_param().is_none()
+                let has_authors_lines = self.first.second_param().is_none()
                     && lines
                         .iter()
                         .any(|line| !line.set.is_empty() || !line.title.is_empty())
@@ -255,10 +255,10 @@ impl Form {
                 } else {
                     "(one line only)"
                 };
-                let own = has_own.then_some((OWN_LINES, "Variant"));
+                let variant_option = has_authors_lines.then_some((AUTHORS_LINES, "Variant"));
                 [("", plain)]
                     .into_iter()
-                    .chain(own)
+                    .chain(variant_option)
                     .chain(params.filter(|(name, _)| is_free(name)))
                     .collect()
             }
@@ -294,7 +294,7 @@ impl Form {
             .map_err(|_| SweepError::of("the number of seeds must be a whole number"))?;
         let until = until
             .parse::<Time>()
-            .or_else(|why| format!("{until}s").parse().map_err(|_| why));
+            .or_else(|error| format!("{until}s").parse().map_err(|_| error));
         let run = Run {
             at: until.map_err(SweepError::of)?.as_nanos(),
             ..self.first.run.clone()
@@ -310,16 +310,16 @@ impl Form {
         };
         match by.as_str() {
             "" => {}
-            OWN_LINES => plan.lines.clone_from(&self.first.lines),
+            AUTHORS_LINES => plan.lines.clone_from(&self.first.lines),
             by => plan = plan.by(self.system, (by, by_values))?,
         }
-        let own = plan
+        let current_value = plan
             .own_value(self.system, param)
-            .map(|own| own.to_string());
+            .map(|current_value| current_value.to_string());
         let stop = plan
             .values
             .iter()
-            .position(|value| Some(value) == own.as_ref());
+            .position(|value| Some(value) == current_value.as_ref());
         plan.style.selected = stop.map(|stop| stop as u32);
         match load {
             Some(load) => load.label(&mut plan),
@@ -358,13 +358,15 @@ impl Form {
     fn params(&self) -> Vec<&'static ParamSpec> {
         let of_pane = |pane| self.first.pane_values(self.system, pane);
         let others: Vec<_> = (1..self.first.run.panes.len() as u8).map(of_pane).collect();
-        let own = of_pane(0);
-        let relevant = own.design().map(|design| (design.relevant)(&own));
+        let first_pane = of_pane(0);
+        let relevant = first_pane
+            .design()
+            .map(|design| (design.relevant)(&first_pane));
         let chosen = [self.get(Field::Param), self.get(Field::By)];
         let is_offered = |name: &'static str| {
             chosen.contains(&name) || relevant.as_ref().is_none_or(|all| all.contains(&name))
         };
-        let all = own.specs().iter().filter(|spec| {
+        let all = first_pane.specs().iter().filter(|spec| {
             is_offered(spec.name) && others.iter().all(|other| other.get(spec.name).is_some())
         });
         let main = self.system.playground.params;
@@ -428,7 +430,7 @@ fn joined(values: &[Value]) -> String {
 fn metrics(session: &Session, plan: &Plan) -> Vec<(String, String)> {
     let system = session.system();
     let chosen = plan.metric.as_str();
-    let (now, most) = if system.takes_design() {
+    let (current_metrics, names_max) = if system.takes_design() {
         // Start the plan's own design, because a link may sweep a different one from the stage's.
         // Offer every part's metrics: unlike a cluster's nodes, the parts all differ.
         (
@@ -439,13 +441,17 @@ fn metrics(session: &Session, plan: &Plan) -> Vec<(String, String)> {
         (session.lab(0).metrics(), MAX_NODES)
     };
     let of_spec = |spec: &MetricSpec| {
-        let found = || now.iter().filter(|(name, _)| spec.describes(name));
+        let found = || {
+            current_metrics
+                .iter()
+                .filter(|(name, _)| spec.describes(name))
+        };
         let is_text = found().any(|(_, value)| matches!(value, MetricValue::Text(_)));
         let mut names: Vec<String> = if is_text {
             Vec::new()
         } else if spec.name.contains('<') {
             found()
-                .take(most)
+                .take(names_max)
                 .map(|(name, _)| name.to_string())
                 .collect()
         } else {

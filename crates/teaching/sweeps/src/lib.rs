@@ -105,7 +105,7 @@ pub struct Sweep {
     seeds: RangeInclusive<u64>,
     until: Time,
     /// The run in progress, with its seed.
-    now: Option<(u64, Vec<Lab>)>,
+    in_progress: Option<(u64, Vec<Lab>)>,
     outcomes: Vec<SeedResult>,
 }
 
@@ -116,7 +116,7 @@ impl Sweep {
             start: Box::new(session.factory()),
             seeds,
             until,
-            now: None,
+            in_progress: None,
             outcomes: Vec::new(),
         }
     }
@@ -128,15 +128,15 @@ impl Sweep {
     pub fn step(&mut self, max_events: u64) -> Result<bool, RunError> {
         let mut left = max_events.max(1);
         while left > 0 {
-            let (seed, mut labs) = match self.now.take() {
-                Some(now) => now,
+            let (seed, mut labs) = match self.in_progress.take() {
+                Some(run) => run,
                 None => match self.seeds.next() {
                     Some(seed) => (seed, (self.start)(seed)?),
                     None => return Ok(true),
                 },
             };
             if !seek_all(&mut labs, self.until, &mut left) {
-                self.now = Some((seed, labs));
+                self.in_progress = Some((seed, labs));
                 return Ok(false);
             }
             let outcome = SeedResult::at(seed, labs.iter());
@@ -144,7 +144,7 @@ impl Sweep {
             // Even a run without events takes time to start.
             left = left.saturating_sub(START_EVENTS);
         }
-        Ok(self.now.is_none() && self.seeds.is_empty())
+        Ok(self.in_progress.is_none() && self.seeds.is_empty())
     }
 
     /// The results of the finished runs.

@@ -52,12 +52,12 @@ impl LoadAxis {
     /// The numbers of clients that come closest to a list of loads.
     pub fn clients(&self, system: &SystemInfo, loads: &str) -> Result<String, SweepError> {
         let extremes = param_named(system, self.sweep.clients)?.kind.extremes();
-        let most = extremes.last().and_then(magnitude).unwrap_or(f64::MAX);
+        let max = extremes.last().and_then(magnitude).unwrap_or(f64::MAX);
         let loads = values::ascending(&self.spec, loads)?;
         let count = |load: f64| {
             (load / self.sweep.rate)
                 .round()
-                .min(most)
+                .min(max)
                 .max(1.0)
                 .to_string()
         };

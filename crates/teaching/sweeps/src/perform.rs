@@ -14,7 +14,7 @@ use crate::{Curves, Numbers, Plan, SweepError, numbers};
 /// The most events of one run.
 const MAX_EVENTS: u64 = 200_000_000;
 /// How many sweeps [`Curves::compute`] remembers.
-const REMEMBERED: usize = 32;
+const CACHE_CAPACITY: usize = 32;
 
 /// The metrics at the end of a run that has no program.
 ///
@@ -57,13 +57,13 @@ impl Curves {
     /// # Errors
     /// The plan is invalid, or a run fails; the first failure is reported.
     pub fn compute(plan: Plan, engine: Option<&dyn Engine>) -> Result<Self, SweepError> {
-        static KNOWN: Mutex<Vec<Curves>> = Mutex::new(Vec::new());
-        let known = || KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+        static CACHE: Mutex<Vec<Curves>> = Mutex::new(Vec::new());
+        let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
         let name = &plan.run.system;
         let system =
             find(name).ok_or_else(|| SweepError(format!("there is no system {name:?}")))?;
         let mut curves = Self::new(system, plan)?;
-        for other in known()
+        for other in cache()
             .iter()
             .filter(|other| other.system.source() == system.source())
         {
@@ -73,9 +73,9 @@ impl Curves {
             for (run, numbers) in curves.perform_all(engine)?.into_iter().enumerate() {
                 curves.record(run, Ok(numbers));
             }
-            let mut known = known();
-            known.insert(0, curves.clone());
-            known.truncate(REMEMBERED);
+            let mut cache = cache();
+            cache.insert(0, curves.clone());
+            cache.truncate(CACHE_CAPACITY);
         }
         Ok(curves)
     }
@@ -87,7 +87,7 @@ impl Curves {
                 (true, Some(engine)) => self.perform_with(engine, run),
                 (true, None) => return Err(SweepError::of("the sweep needs the Python engine")),
             };
-            numbers.map_err(|why| SweepError(format!("with {}: {why}", self.run_name(run))))
+            numbers.map_err(|reason| SweepError(format!("with {}: {reason}", self.run_name(run))))
         };
         (0..self.run_count()).map(perform_run).collect()
     }
@@ -96,7 +96,8 @@ impl Curves {
         let session = Session::open_among(&[self.system], &Course::default(), self.run(run));
         let mut session = session.map_err(SweepError::of)?;
         let recorded = engine.record(&self.request(run));
-        let recorded = recorded.map_err(|why| SweepError(format!("the program fails at {why}")))?;
+        let recorded =
+            recorded.map_err(|reason| SweepError(format!("the program fails at {reason}")))?;
         session.play(recorded).map_err(SweepError::of)?;
         let has_ended = session.settle(MAX_EVENTS).reached;
         has_ended

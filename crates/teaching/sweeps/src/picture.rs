@@ -44,7 +44,7 @@ impl Curves {
             chart = chart.level(label, *value);
         }
         match cursor.filter(|stop| *stop < self.stops().len()) {
-            Some(stop) => self.read_off(chart, stop),
+            Some(stop) => self.with_cursor(chart, stop),
             None => chart,
         }
     }
@@ -86,10 +86,12 @@ impl Curves {
         let is_time = matches!(self.param.kind, ParamKind::Span { .. });
         let unit = match (&style.x.unit, axis_unit(self.param, &self.plan).0) {
             // The ticks of a time axis already show the unit.
-            (Some(own), unit) if has_ticks && is_time && style.ticks.is_empty() && own == unit => {
+            (Some(custom_unit), unit)
+                if has_ticks && is_time && style.ticks.is_empty() && custom_unit == unit =>
+            {
                 ""
             }
-            (Some(own), _) => own,
+            (Some(custom_unit), _) => custom_unit,
             _ if !style.ticks.is_empty() || has_ticks && is_time => "",
             (_, unit) if label.to_lowercase().contains(unit) => "",
             (_, unit) => unit,
@@ -103,8 +105,8 @@ impl Curves {
                     .collect(),
             );
         }
-        let [least, middle, most] = [0, stops.len() / 2, stops.len() - 1].map(|stop| stops[stop].x);
-        let crowds_at_the_start = most >= 16.0 * least && most >= 4.0 * middle;
+        let [min, middle, max] = [0, stops.len() / 2, stops.len() - 1].map(|stop| stops[stop].x);
+        let crowds_at_the_start = max >= 16.0 * min && max >= 4.0 * middle;
         if style.x.log.unwrap_or(crowds_at_the_start) {
             axis.logarithmic()
         } else {
@@ -142,13 +144,13 @@ impl Curves {
         } else {
             Dash::Long
         };
-        let drawn = Line::new(title, self.tone(line), points)
+        let chart_line = Line::new(title, self.tone(line), points)
             .spread(spread)
             .dashed(dash);
         if self.stops().len() <= MAX_MARKERS {
-            drawn.markers()
+            chart_line.markers()
         } else {
-            drawn
+            chart_line
         }
     }
 
@@ -157,7 +159,7 @@ impl Curves {
         let results = self
             .places()
             .filter_map(|(line, stop)| self.point(line, stop));
-        let limit = match results.fold(0.0, |most, point| point.max.max(most)) {
+        let limit = match results.fold(0.0, |max, point| point.max.max(max)) {
             highest if highest > 0.0 && self.pending().next().is_none() => {
                 THEORY_HEADROOM * highest
             }
@@ -203,17 +205,17 @@ impl Curves {
         points
     }
 
-    fn read_off(&self, mut chart: Chart, stop: usize) -> Chart {
+    fn with_cursor(&self, mut chart: Chart, stop: usize) -> Chart {
         let x = self.stops()[stop].x;
         let lines = self.plan.lines.len();
         for line in 0..lines {
             if let Some(point) = self.point(line, stop) {
-                let words = if lines <= MAX_NOTES {
+                let text = if lines <= MAX_NOTES {
                     self.figure(point.mean)
                 } else {
                     String::new()
                 };
-                chart = chart.note((x, self.scaled(point.mean)), &words, self.tone(line));
+                chart = chart.note((x, self.scaled(point.mean)), &text, self.tone(line));
             }
         }
         // If a line falls from a peak at the first stop, also write the peak's value, for

@@ -259,12 +259,12 @@ impl Plan {
             return;
         }
         let presets = system.params.iter().flat_map(|spec| spec.presets);
-        let open: Vec<_> = presets
+        let set_by_presets: Vec<_> = presets
             .flat_map(|preset| preset.sets)
             .map(|set| set.0)
             .collect();
         let defaults: Vec<_> = (system.params.iter())
-            .filter(|spec| !open.contains(&spec.name))
+            .filter(|spec| !set_by_presets.contains(&spec.name))
             .map(|spec| (spec.name.to_owned(), spec.kind.default_value().to_string()))
             .collect();
         self.run.params = over(&defaults, &self.run.params);
@@ -378,11 +378,11 @@ impl Plan {
             .chain(&style.ticks)
             .chain(style.levels.iter().map(|(label, _)| label))
             .chain(self.lines.iter().map(|line| &line.title));
-        for (text, most) in labels
+        for (text, length_max) in labels
             .map(|label| (label, MAX_LABEL))
             .chain([(&style.caption, MAX_CAPTION)])
         {
-            if let Some(problem) = text_problem(text, most).filter(|_| !text.is_empty()) {
+            if let Some(problem) = text_problem(text, length_max).filter(|_| !text.is_empty()) {
                 return Err(format!("{:?} {problem}", excerpt(text)));
             }
         }
@@ -423,10 +423,10 @@ pub fn check_metric(system: &SystemInfo, name: &str) -> Result<(), SweepError> {
     )))
 }
 
-fn unknown(system: &SystemInfo, what: &str, name: &str, allowed: Vec<&str>) -> SweepError {
+fn unknown(system: &SystemInfo, kind: &str, name: &str, allowed: Vec<&str>) -> SweepError {
     let name = excerpt(name);
     SweepError(format!(
-        "{name:?} is not a {what} of {}; allowed: {}{}",
+        "{name:?} is not a {kind} of {}; allowed: {}{}",
         system.name,
         listed(allowed.iter().copied()),
         did_you_mean(&name, allowed)

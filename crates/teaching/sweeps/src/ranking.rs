@@ -103,12 +103,12 @@ impl SeedRanking {
         else {
             return Ok(None);
         };
-        let own = recording.panes.get(pane).cloned().unwrap_or_default();
-        let like = |(.., values): &Choice| RecordingPane {
+        let learners_pane = recording.panes.get(pane).cloned().unwrap_or_default();
+        let pane_for = |(.., values): &Choice| RecordingPane {
             params: values.differences(),
-            commands: own.commands.clone(),
+            commands: learners_pane.commands.clone(),
         };
-        recording.panes = choices.iter().map(like).collect();
+        recording.panes = choices.iter().map(pane_for).collect();
         let choices = choices.into_iter().map(|(value, label, _)| (value, label));
         Ok(Some(Self {
             metric,

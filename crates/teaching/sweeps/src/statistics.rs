@@ -87,25 +87,25 @@ impl Histogram {
     /// numbers are centred in their bins when the width is 1.
     pub fn of(values: &[f64], whole: bool) -> Option<Self> {
         let first = *values.first()?;
-        let (least, most) = values.iter().fold((first, first), |(a, b), value| {
+        let (min, max) = values.iter().fold((first, first), |(a, b), value| {
             (a.min(*value), b.max(*value))
         });
         let bins = (values.len() as f64)
             .sqrt()
             .clamp(5.0, BINS_MAX as f64 - 2.0);
-        let mut width = next_round((most - least) / bins);
+        let mut width = next_round((max - min) / bins);
         if whole {
             width = width.max(1.0);
         }
         let from = if whole && width == 1.0 {
-            least - 0.5
+            min - 0.5
         } else {
-            (least / width).floor() * width
+            (min / width).floor() * width
         };
-        let place = |value: f64| (((value - from) / width) as usize).min(BINS_MAX - 1);
-        let mut counts = vec![0; place(most) + 1];
+        let bin_of = |value: f64| (((value - from) / width) as usize).min(BINS_MAX - 1);
+        let mut counts = vec![0; bin_of(max) + 1];
         for value in values {
-            counts[place(*value)] += 1;
+            counts[bin_of(*value)] += 1;
         }
         Some(Self {
             from,
@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn none_and_one() {
+    fn summarises_empty_and_single_samples() {
         assert_eq!(summarise(&[]), None);
         let single = summarise(&[(3, 2.5)]).unwrap();
         assert_eq!(

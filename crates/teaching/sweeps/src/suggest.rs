@@ -7,36 +7,36 @@ use crate::Curves;
 use crate::values::{at_magnitude, magnitude};
 
 /// How many values are suggested for an axis, and for lines.
-pub(crate) const ALONG_AXIS: u32 = 8;
-pub(crate) const FOR_LINES: u32 = 3;
+pub(crate) const AXIS_VALUE_COUNT: u32 = 8;
+pub(crate) const LINE_VALUE_COUNT: u32 = 3;
 /// Lines count as distinct if they are on average this share of the chart's height apart.
-const DISTINCT: f64 = 0.15;
+const DISTINCT_GAP_SHARE: f64 = 0.15;
 
 /// Suggested values for a parameter: all of its choices or, for a number, the current value and
 /// evenly spaced round numbers that extend well past it.
 pub(crate) fn values_around(spec: &ParamSpec, current: Value, count: u32) -> Vec<Value> {
     let extremes = spec.kind.extremes();
     let ends: Vec<f64> = extremes.iter().filter_map(magnitude).collect();
-    let (Some(now), &[least, most]) = (magnitude(&current), &ends[..]) else {
+    let (Some(now), &[min, max]) = (magnitude(&current), &ends[..]) else {
         return extremes;
     };
     let (first, step) = if now > 0.0 {
         (1, next_round(1.6 * now / f64::from(count)))
     } else {
-        (0, next_round((most - least) / 10.0))
+        (0, next_round((max - min) / 10.0))
     };
     let step = match spec.kind {
-        ParamKind::Int { .. } if most - least <= f64::from(count) => 1.0,
+        ParamKind::Int { .. } if max - min <= f64::from(count) => 1.0,
         ParamKind::Int { .. } => step.max(1.0),
         _ => step,
     };
-    let wanted = (first..first + count).map(|index| least.min(0.0) + step * f64::from(index));
+    let candidates = (first..first + count).map(|index| min.min(0.0) + step * f64::from(index));
     let within = |exact: f64| match at_magnitude(spec, exact, 6) {
-        value if magnitude(&value) <= Some(least) => extremes[0],
-        value if magnitude(&value) >= Some(most) => extremes[1],
+        value if magnitude(&value) <= Some(min) => extremes[0],
+        value if magnitude(&value) >= Some(max) => extremes[1],
         value => value,
     };
-    let mut values: Vec<Value> = wanted.map(within).collect();
+    let mut values: Vec<Value> = candidates.map(within).collect();
     values.dedup();
     including(values, current)
 }
@@ -78,7 +78,7 @@ impl Curves {
             gaps += high - values.fold(high, f64::min);
             highest = highest.max(high);
         }
-        gaps > DISTINCT * highest * self.stops().len() as f64
+        gaps > DISTINCT_GAP_SHARE * highest * self.stops().len() as f64
     }
 
     /// A more informative metric to plot instead. One is suggested if the finished chart is flat,
@@ -86,15 +86,15 @@ impl Curves {
     pub fn livelier_metric(&self) -> Option<&'static str> {
         let all = self.system.metrics.iter().map(|spec| spec.name);
         let names = self.system.charts.iter().copied().chain(all);
-        let mut lively = names.filter(|name| !self.is_constant(name));
-        let is_dull = self.is_flat()
+        let mut varying = names.filter(|name| !self.is_constant(name));
+        let is_uninformative = self.is_flat()
             || self.pending().next().is_none()
                 && first_sweep(self.system.name).is_none()
                 && !self.separates_lines(&self.plan.metric);
-        if !is_dull || self.has_unfinished() {
+        if !is_uninformative || self.has_unfinished() {
             return None;
         }
-        let best = lively.clone().find(|name| self.separates_lines(name));
-        best.or_else(|| lively.next().filter(|_| self.is_flat()))
+        let best = varying.clone().find(|name| self.separates_lines(name));
+        best.or_else(|| varying.next().filter(|_| self.is_flat()))
     }
 }

@@ -13,7 +13,7 @@ use crate::early_ends::Unfinished;
 use crate::words::with_unit;
 
 /// The placeholder for a missing value in a table.
-const GAP: &str = "-";
+const MISSING_VALUE: &str = "-";
 
 #[derive(Serialize)]
 struct Report<'a> {
@@ -63,10 +63,10 @@ struct Sample {
 impl Curves {
     /// A description of the cells of [`Curves::table`].
     pub fn table_title(&self) -> String {
-        let what = with_unit(&self.y_label(), self.y_unit());
+        let quantity = with_unit(&self.y_label(), self.y_unit());
         match self.plan.seeds {
-            1 => what,
-            seeds => format!("{what}: the mean of {seeds} seeds (lowest to highest)"),
+            1 => quantity,
+            seeds => format!("{quantity}: the mean of {seeds} seeds (lowest to highest)"),
         }
     }
 
@@ -81,14 +81,14 @@ impl Curves {
         let mut add = |heading: String, cell: &dyn Fn(usize) -> Option<String>| {
             rows[0].push(heading);
             for (stop, row) in rows[1..].iter_mut().enumerate() {
-                row.push(cell(stop).unwrap_or_else(|| GAP.to_owned()));
+                row.push(cell(stop).unwrap_or_else(|| MISSING_VALUE.to_owned()));
             }
         };
-        let shown = |value| number(self.scaled(value));
+        let format_value = |value| number(self.scaled(value));
         for (line, title) in self.titles().into_iter().enumerate() {
             add(title.clone(), &|stop| {
                 let figures = self.point(line, stop).map(|point| {
-                    match [point.mean, point.min, point.max].map(shown) {
+                    match [point.mean, point.min, point.max].map(format_value) {
                         [mean, min, max] if min == max => mean,
                         [mean, min, max] => format!("{mean} ({min} to {max})"),
                     }
@@ -101,7 +101,9 @@ impl Curves {
                     1 => "Theory".to_owned(),
                     _ => format!("{title} in theory"),
                 };
-                add(heading, &|stop| Some(shown(self.theory(line, stop)?.value)));
+                add(heading, &|stop| {
+                    Some(format_value(self.theory(line, stop)?.value))
+                });
             }
         }
         rows

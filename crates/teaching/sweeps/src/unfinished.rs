@@ -4,11 +4,12 @@ use faultline_view::Tone;
 use faultline_view::chart::{Chart, Stretch};
 
 use crate::Curves;
-use crate::early_ends::{Unfinished, span_of};
+use crate::early_ends::{Unfinished, format_time_range};
 
-/// "ended early at 3.7 s", or "failed" for errors, which have no time.
-fn fate(runs: &[Unfinished]) -> String {
-    match span_of(runs.iter().filter_map(|run| run.at)) {
+/// Describes how the runs ended: "ended early at 3.7 s", or "failed" for errors, which have no
+/// time.
+fn describe_ending(runs: &[Unfinished]) -> String {
+    match format_time_range(runs.iter().filter_map(|run| run.at)) {
         None => "failed".to_owned(),
         Some(times) if runs.iter().all(|run| run.at.is_some()) => format!("ended early at {times}"),
         Some(times) => format!("failed, or ended early at {times}"),
@@ -33,8 +34,11 @@ impl Curves {
         let seeds = self.plan.seeds;
         match runs.len() as u64 {
             0 => None,
-            count if count == seeds => Some(fate(&runs)),
-            count => Some(format!("{count} of {seeds} runs {}", fate(&runs))),
+            count if count == seeds => Some(describe_ending(&runs)),
+            count => Some(format!(
+                "{count} of {seeds} runs {}",
+                describe_ending(&runs)
+            )),
         }
     }
 
@@ -56,7 +60,7 @@ impl Curves {
             "{} of {} runs {}. {effect}. With {}: {cause}.",
             runs.len(),
             self.run_count(),
-            fate(&runs),
+            describe_ending(&runs),
             self.run_name(first),
         ))
     }
@@ -81,9 +85,9 @@ impl Curves {
             };
             let runs: Vec<_> = row.iter().flat_map(|(_, runs)| runs).cloned().collect();
             let label = match row.len() * lines * self.plan.seeds as usize {
-                1 => format!("The run {}", fate(&runs)),
-                all if all == runs.len() => format!("Runs {}", fate(&runs)),
-                all => format!("{} of {all} runs {}", runs.len(), fate(&runs)),
+                1 => format!("The run {}", describe_ending(&runs)),
+                all if all == runs.len() => format!("Runs {}", describe_ending(&runs)),
+                all => format!("{} of {all} runs {}", runs.len(), describe_ending(&runs)),
             };
             let from = edge(*first, first.checked_sub(1), -margin);
             let to = edge(*last, Some(last + 1), margin);

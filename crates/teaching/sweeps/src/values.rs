@@ -36,13 +36,13 @@ pub(crate) fn at_magnitude(spec: &ParamSpec, exact: f64, digits: usize) -> Value
 }
 
 pub(crate) fn parse_value(spec: &ParamSpec, text: &str) -> Result<Value, SweepError> {
-    spec.parse(text).map_err(|why| {
+    spec.parse(text).map_err(|reason| {
         let options = match spec.kind {
             ParamKind::Choice { options, .. } => options,
             _ => &[],
         };
         let hint = did_you_mean(&excerpt(text), options.iter().map(|option| option.0));
-        SweepError(format!("{why}{hint}"))
+        SweepError(format!("{reason}{hint}"))
     })
 }
 
@@ -73,14 +73,15 @@ pub fn read(spec: &ParamSpec, text: &str) -> Result<Vec<Value>, SweepError> {
 /// The values as text, in the order of an axis.
 pub(crate) fn ascending(spec: &ParamSpec, text: &str) -> Result<Vec<String>, SweepError> {
     let mut values = read(spec, text)?;
-    let place = |value: &Value| magnitude(value).unwrap_or_default();
-    values.sort_by(|a, b| place(a).total_cmp(&place(b)));
+    let sort_key = |value: &Value| magnitude(value).unwrap_or_default();
+    values.sort_by(|a, b| sort_key(a).total_cmp(&sort_key(b)));
     Ok(values.iter().map(Value::to_string).collect())
 }
 
 fn range(spec: &ParamSpec, from: &str, rest: &str) -> Result<Vec<Value>, SweepError> {
-    let given = excerpt(&format!("{from}..{rest}"));
-    let refused = |why: &str| SweepError(format!("{}: the range {given} {why}", spec.name));
+    let range_text = excerpt(&format!("{from}..{rest}"));
+    let refused =
+        |reason: &str| SweepError(format!("{}: the range {range_text} {reason}", spec.name));
     let (to, step) = match rest.split_once(':') {
         Some((to, step)) => (to, Some(step.trim())),
         None => (rest, None),

@@ -116,7 +116,7 @@ impl Curves {
     pub fn x_label(&self) -> String {
         match self.plan.style.x.label.as_str() {
             "" => self.param.label.to_owned(),
-            own => own.to_owned(),
+            custom => custom.to_owned(),
         }
     }
 
@@ -124,13 +124,13 @@ impl Curves {
     pub fn y_label(&self) -> String {
         match self.plan.style.y.label.as_str() {
             "" => metric_label(&self.plan.metric, self.metric_unit()),
-            own => own.to_owned(),
+            custom => custom.to_owned(),
         }
     }
 
     pub(crate) fn y_unit(&self) -> &str {
         match (&self.plan.style.y.unit, self.metric_unit()) {
-            (Some(own), _) => own,
+            (Some(custom), _) => custom,
             (None, "1/s") => "per second",
             (None, unit) => unit,
         }
@@ -185,7 +185,7 @@ impl Curves {
         match line.title.as_str() {
             "" if parts.is_empty() => "Simulated".to_owned(),
             "" => parts.join(", "),
-            own => own.to_owned(),
+            custom => custom.to_owned(),
         }
     }
 
@@ -212,37 +212,37 @@ impl Curves {
 
     /// The values of all lines at a stop, in sentences.
     pub fn reading(&self, stop: usize) -> String {
-        let mut words = format!("{}: {}.", self.x_label(), self.stops()[stop].label);
+        let mut text = format!("{}: {}.", self.x_label(), self.stops()[stop].label);
         for (line, title) in self.titles().iter().enumerate() {
             let figure = self.point(line, stop).map(|point| self.figure(point.mean));
             let parts = Vec::from_iter(figure.into_iter().chain(self.warning_at(line, stop)));
             if !parts.is_empty() {
-                words += &format!(" {title}: {}.", parts.join("; "));
+                text += &format!(" {title}: {}.", parts.join("; "));
             }
         }
-        words
+        text
     }
 
     /// Introduces the run that [`Curves::run_address`] opens.
     pub fn run_caption(&self, line: usize, stop: usize) -> String {
-        let mut words = format!("{}: {}", self.x_label(), self.stops()[stop].label);
+        let mut text = format!("{}: {}", self.x_label(), self.stops()[stop].label);
         if self.plan.lines.len() > 1 {
-            words += &format!(" ({})", self.titles()[line]);
+            text += &format!(" ({})", self.titles()[line]);
         }
         if let Some(run) = self.unfinished(line, stop).first() {
-            let fate = match run.at {
+            let ending = match run.at {
                 Some(at) => format!("ended early at {:.1} s", at.as_secs_f64()),
                 None => "failed".to_owned(),
             };
             let cause = run.cause.trim_end_matches('.');
-            words += &format!(". This run (seed {}) {fate}: {cause}", run.seed);
+            text += &format!(". This run (seed {}) {ending}: {cause}", run.seed);
         } else if let Some((seed, value)) = self.typical(line, stop) {
-            words += &format!(". {} in this run: {}", self.y_label(), self.figure(value));
+            text += &format!(". {} in this run: {}", self.y_label(), self.figure(value));
             if self.plan.seeds > 1 {
-                words += &format!(" (seed {seed}, the closest to the mean)");
+                text += &format!(" (seed {seed}, the closest to the mean)");
             }
         }
-        words + "."
+        text + "."
     }
 
     /// The names of the formulas that apply anywhere.
@@ -260,7 +260,7 @@ impl Curves {
     }
 
     /// The faults and other commands that the runs repeat, which may explain a surprising curve.
-    fn commands_in_words(&self) -> String {
+    fn describe_commands(&self) -> String {
         let run = &self.plan.run;
         let commands = run.commands.iter().filter(|command| command.at <= run.at);
         let commands: Vec<_> = commands
@@ -284,27 +284,27 @@ impl Curves {
     /// The author's caption, and what points, bands and dashes mean.
     pub fn explanation(&self) -> String {
         let length = time_label(Span::from_nanos(self.plan.run.at));
-        let mut words = match (self.plan.caption(), self.plan.seeds) {
+        let mut text = match (self.plan.caption(), self.plan.seeds) {
             ("", 1) if self.has_unfinished() => format!("Each run was due to last {length}."),
             ("", seeds) if self.has_unfinished() => {
                 format!("Each point is the mean of up to {seeds} runs, each due to last {length}.")
             }
             ("", 1) => format!("Each point is one run of {length}."),
             ("", seeds) => format!("Each point is the mean of {seeds} runs of {length}."),
-            (own, _) => own.to_owned(),
+            (custom, _) => custom.to_owned(),
         };
         if self.plan.caption().is_empty() {
-            words += &self.commands_in_words();
+            text += &self.describe_commands();
             // A metric that measures elapsed time "so far" may still be counting when the run ends.
             let is_stopwatch = |spec: &MetricSpec| {
                 ["ms", "rounds"].contains(&spec.unit) && spec.help.contains("so far")
             };
             if self.metric_spec().is_some_and(is_stopwatch) {
-                words += " If a run ends first, it counts only the time so far.";
+                text += " If a run ends first, it counts only the time so far.";
             }
         }
         if self.plan.seeds > 1 {
-            words += if !self.has_unfinished() {
+            text += if !self.has_unfinished() {
                 " Shading spans the lowest and highest results."
             } else if self.is_empty() {
                 ""
@@ -313,8 +313,8 @@ impl Curves {
             };
         }
         if !self.formulas().is_empty() {
-            words += " Dashes show the theory: what a formula predicts.";
+            text += " Dashes show the theory: what a formula predicts.";
         }
-        words
+        text
     }
 }

@@ -1,4 +1,5 @@
-//! Two of Jepsen's partitions, as commands.
+//! The commands `isolate` and `ring`, which partition the network in two of the ways that Jepsen
+//! does.
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, Scene};
@@ -21,9 +22,9 @@ pub const RING: CommandSpec = CommandSpec {
            ring n3,n1,n4. Nodes that are not named follow in order.",
 };
 
-type Read = Result<OwnCommand<Stdio>, CommandError>;
+type ParsedCommand = Result<OwnCommand<Stdio>, CommandError>;
 
-pub fn isolate(words: &Words, settings: &Settings) -> Read {
+pub fn isolate(words: &Words, settings: &Settings) -> ParsedCommand {
     let [name] = words.arguments(ISOLATE.usage)?;
     let node = Names(settings.server_names()).node(name)?;
     let text = format!("isolate {}", settings.name(node));
@@ -32,7 +33,7 @@ pub fn isolate(words: &Words, settings: &Settings) -> Read {
     Ok(OwnCommand::new(text, move |run| apply(run, &fault)))
 }
 
-pub fn ring(words: &Words, settings: &Settings) -> Read {
+pub fn ring(words: &Words, settings: &Settings) -> ParsedCommand {
     let mut order: Vec<NodeId> = Vec::new();
     for name in words
         .rest()

@@ -18,7 +18,7 @@ use crate::host::workload::transactions::{self, Violation};
 /// How often the checker is run to narrow the transactions down.
 const CHECKS_MAX: usize = 300;
 /// More transactions than this are counted instead of named.
-const NAMED_MAX: usize = 8;
+const LISTED_TRANSACTIONS_MAX: usize = 8;
 
 pub fn explain(violation: &Violation, history: &History) -> Finding {
     let mut finding = transactions::explain(violation, history);
@@ -41,10 +41,12 @@ pub fn explain(violation: &Violation, history: &History) -> Finding {
         }
         return finding;
     }
-    let needed = fewest(violation.transactions, level).into_iter();
+    let needed = small_violating_subset(violation.transactions, level).into_iter();
     let places: Vec<usize> = needed.map(|index| violation.places[index]).collect();
     let names = match places.len() {
-        ..=NAMED_MAX => listed(places.iter().map(|place| transaction_name(*place)), "and"),
+        ..=LISTED_TRANSACTIONS_MAX => {
+            listed(places.iter().map(|place| transaction_name(*place)), "and")
+        }
         count => {
             let [first, last] = [places[0], places[count - 1]].map(transaction_name);
             format!("{count} transactions between {first} and {last}")
@@ -130,36 +132,36 @@ fn is_evident(cycle: &[Dependency], all: &[Transaction]) -> bool {
 
 /// A small set of transactions that violates a level by itself. It is found by removing ever
 /// shorter stretches of consecutive transactions.
-fn fewest(all: &[Transaction], level: Level) -> Vec<usize> {
-    let mut kept: Vec<usize> = (0..all.len()).collect();
-    let mut run = kept.len().div_ceil(2);
+fn small_violating_subset(all: &[Transaction], level: Level) -> Vec<usize> {
+    let mut remaining: Vec<usize> = (0..all.len()).collect();
+    let mut chunk_length = remaining.len().div_ceil(2);
     let mut start = 0;
     for _ in 0..CHECKS_MAX {
-        let end = (start + run).min(kept.len());
-        let rest = [&kept[..start], &kept[end..]].concat();
+        let end = (start + chunk_length).min(remaining.len());
+        let rest = [&remaining[..start], &remaining[end..]].concat();
         let verdict = faultline_isolation::check(&restricted(all, &rest), &mut || false);
         match verdict.allows(level) {
-            Some(false) => kept = rest,
+            Some(false) => remaining = rest,
             _ => start = end,
         }
-        if start == kept.len() {
-            if run == 1 {
+        if start == remaining.len() {
+            if chunk_length == 1 {
                 break;
             }
-            run = run.div_ceil(2);
+            chunk_length = chunk_length.div_ceil(2);
             start = 0;
         }
     }
-    kept
+    remaining
 }
 
-/// The `kept` transactions, without their reads of the other transactions' writes. Any violation
-/// among them is also a violation in the whole history.
-fn restricted(all: &[Transaction], kept: &[usize]) -> Vec<Transaction> {
+/// The transactions at `indices`, without their reads of the other transactions' writes. Any
+/// violation among them is also a violation in the whole history.
+fn restricted(all: &[Transaction], indices: &[usize]) -> Vec<Transaction> {
     let has_lists = has_lists(all);
-    let operations = kept.iter().flat_map(|index| &all[*index].operations);
+    let operations = indices.iter().flat_map(|index| &all[*index].operations);
     let writes: BTreeSet<_> = operations.filter_map(written).collect();
-    let mut subset: Vec<Transaction> = kept.iter().map(|index| all[*index].clone()).collect();
+    let mut subset: Vec<Transaction> = indices.iter().map(|index| all[*index].clone()).collect();
     for Operation { key, action } in subset
         .iter_mut()
         .flat_map(|transaction| &mut transaction.operations)

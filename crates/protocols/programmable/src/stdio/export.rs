@@ -1,4 +1,4 @@
-//! From the judge's history to [`Results`].
+//! Converts the judge's history of requests into [`Results`].
 
 use faultline_runtime::Scene;
 use faultline_sim::Span;
@@ -67,8 +67,8 @@ fn request(request: &history::Request, settings: &Settings) -> Request {
 }
 
 fn finding(found: &finding::Finding, history: &History, workload: Workload) -> Finding {
-    let subject = found.requests.iter().find_map(|place| {
-        let request = &history[*place];
+    let subject = found.requests.iter().find_map(|index| {
+        let request = &history[*index];
         let read = items(request.result(set::elements(workload).name));
         let invented = read
             .iter()
@@ -94,7 +94,7 @@ fn finding(found: &finding::Finding, history: &History, workload: Workload) -> F
 fn rule(system: &Stdio, found: Option<&finding::Finding>) -> String {
     let name = found.map_or("", |found| &found.name);
     let first = found.and_then(|found| found.requests.first());
-    let is_unacknowledged = first.is_some_and(|place| !system.judge.history[*place].is_ok());
+    let is_unacknowledged = first.is_some_and(|index| !system.judge.history[*index].is_ok());
     let rule = match (name, system.params.workload) {
         _ if found.is_some_and(|found| found.category == Category::Invalid) => {
             "A response must have exactly the type and fields that its request calls for."

@@ -190,14 +190,14 @@ impl Keys {
     }
 
     fn read(&mut self, random: &mut Stream) -> i64 {
-        let place = self.pick(random);
-        self.active[place].number.into()
+        let index = self.pick(random);
+        self.active[index].number.into()
     }
 
     /// A key and its next value, from 1.
     fn write(&mut self, random: &mut Stream, params: &Params) -> (i64, i64) {
-        let place = self.pick(random);
-        let key = &mut self.active[place];
+        let index = self.pick(random);
+        let key = &mut self.active[index];
         if key.writes == params.max_writes_per_key {
             self.highest += 1;
             *key = Key::new(self.highest);

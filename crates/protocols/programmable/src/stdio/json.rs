@@ -21,7 +21,7 @@ pub fn read(text: &str) -> Result<Entries, String> {
 }
 
 fn read_object(text: &str, depth: usize) -> Result<Entries, String> {
-    let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text).map_err(words)?;
+    let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text).map_err(error_text)?;
     let entry = |(name, value)| Ok((Datum::Text(name), read_value(value, depth + 1)?));
     fields.into_iter().map(entry).collect()
 }
@@ -34,10 +34,10 @@ fn read_value(value: &RawValue, depth: usize) -> Result<Datum, String> {
     Ok(match text.as_bytes()[0] {
         b'n' => Datum::None,
         b't' | b'f' => Datum::Bool(text == "true"),
-        b'"' => Datum::Text(serde_json::from_str(text).map_err(words)?),
+        b'"' => Datum::Text(serde_json::from_str(text).map_err(error_text)?),
         b'{' => Datum::Dict(read_object(text, depth)?),
         b'[' => {
-            let items: Vec<&RawValue> = serde_json::from_str(text).map_err(words)?;
+            let items: Vec<&RawValue> = serde_json::from_str(text).map_err(error_text)?;
             let mut list = Vec::with_capacity(items.len());
             for item in items {
                 list.push(read_value(item, depth + 1)?);
@@ -55,7 +55,7 @@ fn read_value(value: &RawValue, depth: usize) -> Result<Datum, String> {
     })
 }
 
-fn words(error: serde_json::Error) -> String {
+fn error_text(error: serde_json::Error) -> String {
     error.to_string()
 }
 
@@ -71,14 +71,14 @@ pub fn value(datum: &Datum) -> impl Display {
 
 fn write_object(entries: &Entries, f: &mut Formatter) -> fmt::Result {
     f.write_str("{")?;
-    for (index, (key, held)) in entries.iter().enumerate() {
+    for (index, (key, field_value)) in entries.iter().enumerate() {
         f.write_str(if index > 0 { "," } else { "" })?;
         match key {
             Datum::Text(_) => write_value(key, f)?,
             _ => Value::from(key.to_string()).fmt(f)?,
         }
         f.write_str(":")?;
-        write_value(held, f)?;
+        write_value(field_value, f)?;
     }
     f.write_str("}")
 }

@@ -1,6 +1,6 @@
-//! The nodes and services, beside the latest messages. A node's state is hidden in its process, so
-//! it is labelled with its latest response to a read. Clients' messages take no time, and are only
-//! listed.
+//! Draws the nodes and services, beside a list of the latest messages. A node's state is hidden in
+//! its process, so the node is labelled with its latest response to a read. Clients' messages take
+//! no time, and are only listed.
 
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::{grouped, pluralise, shortened};
@@ -35,7 +35,7 @@ struct Stage {
 
 struct Delivery {
     route: String,
-    words: String,
+    description: String,
     tone: Tone,
 }
 
@@ -59,7 +59,7 @@ pub fn view(run: &Scene<Stdio>) -> (Topology, Mechanism) {
     let deliveries = run.log().rev().filter_map(|(_, to, line)| match line {
         Line::Received(from, body) => Some(Delivery {
             route: format!("{} → {}", run.name(*from), run.name(*to)),
-            words: words(body),
+            description: describe_body(body),
             tone: tone(settings, *from, *to, body),
         }),
         _ => None,
@@ -101,12 +101,12 @@ fn node(run: &Scene<Stdio>, id: NodeId) -> Option<TopologyNode> {
 fn status(run: &Scene<Stdio>, id: NodeId) -> String {
     let system = &run.system;
     let workload = run.config().workload;
-    let own = system
+    let requests_to_node = system
         .judge
         .recent()
         .rev()
         .filter(|(_, request)| request.node == id);
-    let read = own
+    let read = requests_to_node
         .filter_map(|(_, request)| request.result(set::elements(workload).name))
         .next();
     match (workload, read) {
@@ -122,13 +122,13 @@ fn status(run: &Scene<Stdio>, id: NodeId) -> String {
     }
 }
 
-fn words(body: &Body) -> String {
-    let mut words = body.kind().to_owned();
+fn describe_body(body: &Body) -> String {
+    let mut description = body.kind().to_owned();
     let fields = body
         .fields()
         .filter(|(name, _)| !matches!(*name, "msg_id" | "in_reply_to"));
     for (name, value) in fields.take(4) {
-        words += &match value {
+        description += &match value {
             Datum::List(all) if all.len() > 4 => {
                 format!(" {name}={}", pluralise(all.len(), "item"))
             }
@@ -136,7 +136,7 @@ fn words(body: &Body) -> String {
             _ => format!(" {name}={}", json::value(value)),
         };
     }
-    shortened(&words, CHARS_MAX)
+    shortened(&description, CHARS_MAX)
 }
 
 fn caption(run: &Scene<Stdio>) -> Caption {
@@ -213,9 +213,11 @@ impl Stage {
             pen.text(&delivery.route, row(index), pen.small(delivery.tone).bold());
             let mut wordings = (3..=CHARS_MAX)
                 .rev()
-                .map(|chars| shortened(&delivery.words, chars));
-            if let Some(words) = wordings.find(|words| style.width(words) <= inner.width - indent) {
-                pen.text(&words, row(index).moved(indent, 0.0), style);
+                .map(|chars| shortened(&delivery.description, chars));
+            if let Some(description) =
+                wordings.find(|description| style.width(description) <= inner.width - indent)
+            {
+                pen.text(&description, row(index).moved(indent, 0.0), style);
             }
         }
     }
@@ -225,13 +227,13 @@ impl Diagram for Stage {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         self.caption.paint(pen);
         pen.legend(cluster);
-        let whole = pen.area;
-        let is_tall = whole.width < whole.height * 1.5;
+        let bounds = pen.area;
+        let is_tall = bounds.width < bounds.height * 1.5;
         let (area, panel) = match (self.nodes <= 2, is_tall) {
-            (true, true) => whole.split_bottom(whole.height * 0.55),
-            (false, true) => whole.split_bottom(whole.height * 0.3),
-            (true, false) => whole.split_right(whole.width * 0.5),
-            (false, false) => whole.split_right(whole.width * 0.4),
+            (true, true) => bounds.split_bottom(bounds.height * 0.55),
+            (false, true) => bounds.split_bottom(bounds.height * 0.3),
+            (true, false) => bounds.split_right(bounds.width * 0.5),
+            (false, false) => bounds.split_right(bounds.width * 0.4),
         };
         self.paint_deliveries(panel, pen);
         stage::paint(cluster, &self.layout(cluster, area, pen), pen);
@@ -240,7 +242,7 @@ impl Diagram for Stage {
     fn describe(&self) -> Vec<String> {
         let deliveries = self.deliveries.iter().take(4);
         let sentences = deliveries
-            .map(|delivery| format!("Delivered, {}: {}.", delivery.route, delivery.words));
+            .map(|delivery| format!("Delivered, {}: {}.", delivery.route, delivery.description));
         [self.caption.full.clone()]
             .into_iter()
             .chain(sentences)

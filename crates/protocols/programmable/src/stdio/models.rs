@@ -67,11 +67,11 @@ pub struct Writers(BTreeMap<(i64, i64), usize>);
 
 impl Writers {
     pub fn new(history: &History) -> Self {
-        let writes = numbered(history).flat_map(|(place, request)| {
+        let writes = numbered(history).flat_map(|(index, request)| {
             let writes = request
                 .operations()
                 .filter(|(function, ..)| *function != "r");
-            writes.filter_map(move |(_, key, value)| Some(((key, int(value)?), place)))
+            writes.filter_map(move |(_, key, value)| Some(((key, int(value)?), index)))
         });
         Self(writes.collect())
     }
@@ -84,11 +84,11 @@ impl Writers {
 /// Checks the anomalies that read atomic forbids beyond read committed: a transaction that
 /// contradicts itself, or that sees only some of another's writes.
 pub fn atomicity(history: &History) -> Option<Finding> {
-    let internal = committed(history).find_map(|(place, request)| {
-        let name = transaction_name(place);
+    let internal = committed(history).find_map(|(index, request)| {
+        let name = transaction_name(index);
         let key = contradiction(request)?;
         let text = format!("{name} read k{key} and contradicted its own earlier read or write");
-        Some(Finding::new("Internal", text, history, &[place]))
+        Some(Finding::new("Internal", text, history, &[index]))
     });
     internal.or_else(|| fractured_read(history))
 }
@@ -145,7 +145,7 @@ struct Suspect {
 /// acyclic (Biswas and Enea, "On the complexity of checking transactional consistency", 2019).
 fn fractured_read(history: &History) -> Option<Finding> {
     let writers = Writers::new(history);
-    let mut later = vec![Vec::new(); history.len()];
+    let mut successors = vec![Vec::new(); history.len()];
     let mut suspects = Vec::new();
     for (reader, request) in committed(history) {
         let reads = external_reads(request);
@@ -153,7 +153,7 @@ fn fractured_read(history: &History) -> Option<Finding> {
             let Some(writer) = found.last().and_then(|value| writers.of(seen, value)) else {
                 continue;
             };
-            later[writer].push(reader);
+            successors[writer].push(reader);
             for &(missed, found) in &reads {
                 let writes = history[writer].operations();
                 let write = writes
@@ -164,7 +164,7 @@ fn fractured_read(history: &History) -> Option<Finding> {
                 {
                     let instead = found.first().filter(|_| function == "w");
                     let overwriter = instead.and_then(|value| writers.of(missed, value));
-                    later[writer].extend(overwriter);
+                    successors[writer].extend(overwriter);
                     suspects.push(Suspect {
                         reader,
                         writer,
@@ -184,7 +184,7 @@ fn fractured_read(history: &History) -> Option<Finding> {
         ..
     } = suspects.into_iter().find(|suspect| {
         let overwriter = suspect.overwriter;
-        overwriter.is_none_or(|overwriter| precedes(overwriter, suspect.writer, &later))
+        overwriter.is_none_or(|overwriter| precedes(overwriter, suspect.writer, &successors))
     })?;
     let [name, other] = [reader, writer].map(transaction_name);
     let text = format!("{name} saw {other}'s write to k{seen}, but missed its write to k{missed}");
@@ -196,16 +196,20 @@ fn fractured_read(history: &History) -> Option<Finding> {
     ))
 }
 
-/// Whether the edges in `later` lead from `first` to `second`. The search stays within one group of
+/// Whether the edges in `successors` lead from `first` to `second`. The search stays within one group of
 /// keys, so it is short.
-fn precedes(first: usize, second: usize, later: &[Vec<usize>]) -> bool {
+fn precedes(first: usize, second: usize, successors: &[Vec<usize>]) -> bool {
     let mut open = vec![first];
     let mut reached = BTreeSet::new();
     while let Some(current) = open.pop() {
         if current == second {
             return true;
         }
-        open.extend(later[current].iter().filter(|next| reached.insert(**next)));
+        open.extend(
+            successors[current]
+                .iter()
+                .filter(|next| reached.insert(**next)),
+        );
     }
     false
 }

@@ -1,4 +1,5 @@
-//! The results: the verdict, and the requests behind it or else the latency of all.
+//! Draws a test's results: the verdict, and either the requests that caused it or the latency of
+//! all requests.
 
 use faultline_runtime::Scene;
 use faultline_sim::Span;
@@ -14,7 +15,7 @@ use crate::latency_chart::{Window, latency_chart};
 /// The most successes that the chart shows, and likewise the most failures.
 const POINTS_MAX: usize = 600;
 /// How far back the chart reaches.
-const SHOWN: Span = Span::from_secs(35);
+const TIME_WINDOW: Span = Span::from_secs(35);
 
 pub fn view(run: &Scene<Stdio>) -> View {
     results::view(run, &run.system.verdict, mechanism::view(run), latencies)
@@ -27,14 +28,14 @@ fn latencies(run: &Scene<Stdio>) -> Chart {
     let last = judge.recent().next_back().map(|(end, _)| end);
     let first = judge
         .history
-        .partition_point(|request| Some(request.start + SHOWN) < last);
-    let shown = &judge.history[first..];
+        .partition_point(|request| Some(request.start + TIME_WINDOW) < last);
+    let recent = &judge.history[first..];
     let stride = |count: usize| count.div_ceil(POINTS_MAX).next_power_of_two();
-    let strides = [shown.len().min(judge.failed as usize), shown.len()].map(stride);
-    let sample = shown.iter().zip(first..).filter_map(|(request, place)| {
+    let strides = [recent.len().min(judge.failed as usize), recent.len()].map(stride);
+    let sample = recent.iter().zip(first..).filter_map(|(request, index)| {
         let end = request
             .end
-            .filter(|_| place.is_multiple_of(strides[usize::from(request.is_ok())]))?;
+            .filter(|_| index.is_multiple_of(strides[usize::from(request.is_ok())]))?;
         Some((end, end.since(request.start), request.is_ok()))
     });
     let last = last.filter(|_| run.system.phase == Phase::Over);

@@ -197,16 +197,16 @@ impl Profile for Stdio {
     /// Does nothing: the real process gets the message, and its response comes from the transcript.
     fn receive_bare(_: &mut Server, _: NodeId, _: &Body, _: &mut Out<Self>) {}
 
-    fn on_command(node: &mut Node<Self>, order: Body, out: &mut Out<Self>) {
+    fn on_command(node: &mut Node<Self>, command: Body, out: &mut Out<Self>) {
         let Node::Client(client) = node else {
             return;
         };
-        if order.kind() == GIVE_UP {
+        if command.kind() == GIVE_UP {
             return client.give_up(out);
         }
         let session = &mut client.session;
-        let keys = items(order.get("keys"));
-        if order.kind() == FINAL_READ {
+        let keys = items(command.get("keys"));
+        if command.kind() == FINAL_READ {
             session.backlog = keys.to_vec();
             return client.begin_final_read(out);
         }
@@ -214,7 +214,7 @@ impl Profile for Stdio {
             // Maelstrom's consumer asks for the committed offsets, but keeps using its own offsets.
             session.consumer = Consumer::new(keys, session.consumer.poll().get("offsets"));
         }
-        client.invoke(order, out);
+        client.invoke(command, out);
     }
 
     fn safety(judge: &Judge, kernel: &Kernel) -> Safety {

@@ -15,7 +15,7 @@ pub const REQUESTS_PER_REGISTER: i64 = 100;
 /// slow the checker.
 const UNCERTAIN_MAX: u32 = 20;
 /// The share of reads that go back to an earlier key.
-const REVISITS: f64 = 0.125;
+const REVISIT_CHANCE: f64 = 0.125;
 
 #[derive(Clone, Debug, Default)]
 struct Register {
@@ -50,11 +50,13 @@ impl Registers {
     }
 
     pub fn read(&self, team: usize, random: &mut Stream) -> Body {
-        register::read(if !self.retired.is_empty() && random.chance(REVISITS) {
-            self.retired[random.index(self.retired.len())]
-        } else {
-            self.current[team].key
-        })
+        register::read(
+            if !self.retired.is_empty() && random.chance(REVISIT_CHANCE) {
+                self.retired[random.index(self.retired.len())]
+            } else {
+                self.current[team].key
+            },
+        )
     }
 
     pub fn write(&self, team: usize, value: i64) -> Body {

@@ -15,7 +15,7 @@ use crate::host::process::Node;
 use crate::host::workload::Workload;
 
 /// How long and how often the logs are polled for messages that nobody has seen.
-const POLLING: Span = Span::from_secs(10);
+const POLLING_DURATION: Span = Span::from_secs(10);
 const POLL_EVERY: Span = Span::from_millis(500);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -145,9 +145,9 @@ fn send_request(run: &mut Scene<Stdio>) {
         .system
         .random
         .index(run.system.params.clients() as usize);
-    let own = free_clients(run).find(|(_, client)| client.number as usize == chosen);
+    let chosen_client = free_clients(run).find(|(_, client)| client.number as usize == chosen);
     let other = || free_clients(run).nth(chosen.checked_rem(free_clients(run).count())?);
-    let id = own.or_else(other).map(|(id, _)| id);
+    let id = chosen_client.or_else(other).map(|(id, _)| id);
     if let Some(id) = id
         && let Node::Client(client) = run.world.node(id)
     {
@@ -189,7 +189,7 @@ fn polls_again(run: &Scene<Stdio>, round: u32) -> bool {
     let system = &run.system;
     let has_time = system
         .final_reads
-        .is_some_and(|began| run.now() < began + POLLING);
+        .is_some_and(|began| run.now() < began + POLLING_DURATION);
     (round == 0 || has_time)
         && system.verdict.is_right()
         && !verdict::unread_logs(&system.judge.history).is_empty()

@@ -153,9 +153,9 @@ impl Setup {
     /// invalid.
     pub fn on_reply(&mut self, node: NodeId, reply: &Body, world: &mut Cluster) -> Option<Finding> {
         let id = reply.number("in_reply_to")?;
-        let mut all = self.pending.iter_mut();
+        let mut handshakes = self.pending.iter_mut();
         let handshake =
-            all.find(|handshake| handshake.node == node && handshake.step as i64 == id)?;
+            handshakes.find(|handshake| handshake.node == node && handshake.step as i64 == id)?;
         if let Err(text) = validate(handshake.step, reply, world.config()) {
             let name = format!("Invalid response from {}", world.config().name(node));
             return Some(Finding {
@@ -212,9 +212,9 @@ impl Setup {
     /// Holds other nodes' requests to a node that is starting, until it knows its name. Replies are
     /// not held, since it may need them to recover.
     pub fn hold_messages(&mut self, node: NodeId, world: &mut Cluster) {
-        let mut all = self.pending.iter_mut();
+        let mut handshakes = self.pending.iter_mut();
         let Some(handshake) =
-            all.find(|handshake| handshake.node == node && handshake.hold != Hold::Off)
+            handshakes.find(|handshake| handshake.node == node && handshake.hold != Hold::Off)
         else {
             return;
         };
@@ -251,9 +251,9 @@ impl Setup {
     /// Sends the handshake requests that are due. No `topology` is sent while any running node has
     /// yet to answer `init`.
     fn send_requests(&mut self, world: &mut Cluster) {
-        let mut all = self.pending.iter();
+        let mut handshakes = self.pending.iter();
         let is_starting =
-            all.any(|handshake| handshake.step == Step::Init && world.is_up(handshake.node));
+            handshakes.any(|handshake| handshake.step == Step::Init && world.is_up(handshake.node));
         for handshake in &mut self.pending {
             if handshake.deadline.is_none() && (handshake.step == Step::Init || !is_starting) {
                 handshake.deadline = Some(world.now() + TIMEOUT);

@@ -56,7 +56,8 @@ pub struct Stdio {
     pub outages: Outages,
     /// Decides when the next request is sent, and by which client.
     pub random: Stream,
-    /// These three are as in [`Progress`](super::Progress).
+    /// This field and the next two mean the same as their namesakes in
+    /// [`Progress`](super::Progress).
     pub workload: Option<(Time, Time)>,
     pub final_reads: Option<Time>,
     pub silent: Option<(NodeId, &'static str)>,
@@ -130,8 +131,8 @@ pub fn inject(world: &mut Cluster, from: NodeId, to: NodeId, body: Body) {
 
 fn send_output(run: &mut Scene<Stdio>) {
     let Scene { world, system, .. } = run;
-    let written = system.transcript.as_deref();
-    let output = written.and_then(|written| transcript::message(written, system.outputs));
+    let recorded = system.transcript.as_deref();
+    let output = recorded.and_then(|recorded| transcript::message(recorded, system.outputs));
     system.outputs += 1;
     let servers = world.config().nodes;
     let all = world.node_count();

@@ -34,8 +34,8 @@ pub fn conclude(system: &Stdio) -> Verdict {
     let others =
         numbered(history).filter(|(_, request)| request.is_final || has_foreign_value(request));
     let blamed = unavailability.iter().filter_map(|finding| finding.blamed);
-    let mut decisive = blamed.chain(others.map(|(place, _)| place));
-    if let Some(finding) = decisive.find_map(|place| schema::invalid(history, place, settings)) {
+    let mut decisive = blamed.chain(others.map(|(index, _)| index));
+    if let Some(finding) = decisive.find_map(|index| schema::invalid(history, index, settings)) {
         return incorrect(finding);
     }
     let (divergence, unread) = match (settings.workload, system.final_reads) {
@@ -50,8 +50,8 @@ pub fn conclude(system: &Stdio) -> Verdict {
         (_, Some(finding), _) => Verdict::Unavailable(Rc::new(finding)),
         (.., Some(finding)) if had_time => Verdict::Unavailable(Rc::new(finding)),
         (Some(_), ..) => Verdict::Undecided(NO_TIME.into()),
-        _ => match doubt(system) {
-            Some(why) => Verdict::Undecided(why.into()),
+        _ => match undecided_reason(system) {
+            Some(reason) => Verdict::Undecided(reason.into()),
             None => Verdict::Passed(caveats::warning(system).map(Rc::new)),
         },
     }
@@ -72,11 +72,11 @@ fn has_foreign_value(request: &Request) -> bool {
 }
 
 /// The reason, if any, why a run without an anomaly has too little evidence to pass.
-fn doubt(system: &Stdio) -> Option<String> {
+fn undecided_reason(system: &Stdio) -> Option<String> {
     let history = &system.judge.history[..];
     let settings = &*system.judge.settings;
     let workload = settings.workload;
-    let longer = "Raise the rate or the time limit.";
+    let advice = "Raise the rate or the time limit.";
     let is_unread = match workload {
         Workload::Kafka => !unseen(history).is_empty(),
         _ => system.final_reads.is_some() && final_reads(history).next().is_none(),
@@ -99,10 +99,10 @@ fn doubt(system: &Stdio) -> Option<String> {
     let is_addition = |request: &Rc<Request>| set::added(workload, &request.body).is_some();
     match workload {
         Workload::Broadcast | Workload::GSet if !history.iter().any(is_addition) => Some(format!(
-            "No value was added, so there was nothing to check. {longer}"
+            "No value was added, so there was nothing to check. {advice}"
         )),
         _ if workload.is_transactional() && history.is_empty() => Some(format!(
-            "No transaction was sent, so there was nothing to check. {longer}"
+            "No transaction was sent, so there was nothing to check. {advice}"
         )),
         Workload::LinKv => ["read", "cas"].into_iter().find_map(|kind| {
             let mut of_kind = history.iter().filter(|request| request.body.kind() == kind);
@@ -111,7 +111,7 @@ fn doubt(system: &Stdio) -> Option<String> {
             is_untested.then(|| {
                 format!(
                     "Every {kind} request was rightly answered with an error, but Maelstrom needs \
-                     one to succeed. {longer}"
+                     one to succeed. {advice}"
                 )
             })
         }),
@@ -151,19 +151,19 @@ fn unavailability(system: &Stdio) -> Option<Finding> {
 fn unanswered_echo(system: &Stdio) -> Option<Finding> {
     let history = &system.judge.history[..];
     let stops = &system.outages.stops;
-    let met_a_stop = |request: &Request| {
+    let overlaps_stop = |request: &Request| {
         let end = request.end.unwrap_or(Time::MAX);
         let mut stops = stops.iter();
         stops.any(|(from, until)| *from <= end && request.start <= *until)
     };
     let mut failed =
         numbered(history).filter(|(_, request)| request.body.kind() == "echo" && !request.is_ok());
-    let (place, _) = failed.find(|(_, request)| !met_a_stop(request))?;
+    let (index, _) = failed.find(|(_, request)| !overlaps_stop(request))?;
     if stops.is_empty() {
         return workload::first_failure(history);
     }
     let text = "an echo request failed while every node was running".into();
-    Some(Finding::new(UNAVAILABLE, text, history, &[place]))
+    Some(Finding::new(UNAVAILABLE, text, history, &[index]))
 }
 
 /// The acknowledged sends whose messages no poll has returned, with their logs.
@@ -177,9 +177,9 @@ fn unseen(history: &History) -> Vec<(usize, &Datum)> {
         .collect();
     let sends =
         numbered(history).filter(|(_, request)| request.body.kind() == "send" && request.is_ok());
-    let unseen = sends.filter_map(|(place, send)| {
+    let unseen = sends.filter_map(|(index, send)| {
         let key = send.body.get("key")?;
-        (!seen.contains(&(hash(key), send.body.number("msg")))).then_some((place, key))
+        (!seen.contains(&(hash(key), send.body.number("msg")))).then_some((index, key))
     });
     unseen.collect()
 }
@@ -194,16 +194,16 @@ pub fn unread_logs(history: &History) -> Vec<Datum> {
 fn lost_write(history: &History, settings: &Settings) -> Option<Finding> {
     // For each node and log, the first and last of its final polls.
     let mut polls = BTreeMap::new();
-    for (place, poll) in numbered(history).filter(|(_, request)| request.is_final) {
+    for (index, poll) in numbered(history).filter(|(_, request)| request.is_final) {
         for (key, _) in entries(poll.body.get("offsets")) {
             let (_, last) = polls
                 .entry((poll.node, hash(key)))
-                .or_insert((place, place));
-            *last = place;
+                .or_insert((index, index));
+            *last = index;
         }
     }
-    unseen(history).into_iter().find_map(|(place, key)| {
-        let send = &history[place];
+    unseen(history).into_iter().find_map(|(index, key)| {
+        let send = &history[index];
         let &(first, last) = polls.get(&(send.node, hash(key)))?;
         let text = format!(
             "{} acknowledged message {} at offset {} of log {key}, but no poll ever returned it",
@@ -212,44 +212,58 @@ fn lost_write(history: &History, settings: &Settings) -> Option<Finding> {
             send.result("offset")?
         );
         let is_lost = history[last].is_ok();
-        is_lost.then(|| Finding::new("Lost write", text, history, &[place, first]))
+        is_lost.then(|| Finding::new("Lost write", text, history, &[index, first]))
     })
 }
 
 /// Reports final polls that kept failing. Jepsen fails a log whose messages stay unseen, whatever
 /// the reason.
 fn failed_polls(history: &History) -> Option<Finding> {
-    let (place, _) =
+    let (index, _) =
         numbered(history).rfind(|(_, request)| request.is_final && !request.is_ok())?;
     let count = unseen(history).len() as u64;
     let messages = counted(count, "acknowledged message", "acknowledged messages");
     let text = format!("the final polls kept failing, and never returned {messages}");
-    (count > 0).then(|| Finding::new(UNAVAILABLE, text, history, &[place]))
+    (count > 0).then(|| Finding::new(UNAVAILABLE, text, history, &[index]))
 }
 
 /// Checks each key separately, with a budget of its own. It reads the judge's history, because the
 /// kernel's record of operations ends at 10,000.
 pub fn linearizability(history: &History, settings: &Settings) -> Safety {
     let mut keys = BTreeMap::<_, (Vec<usize>, Vec<Operation>)>::new();
-    for (place, request) in numbered(history).filter(|(_, request)| !request.is_rejected()) {
+    for (history_index, request) in numbered(history).filter(|(_, request)| !request.is_rejected())
+    {
         if let Some(operation) = operation(request) {
-            let (places, operations) = keys.entry(request.body.number("key")).or_default();
-            places.push(place);
+            let (history_indices, operations) = keys.entry(request.body.number("key")).or_default();
+            history_indices.push(history_index);
             operations.push(operation);
         }
     }
     let mut safety = Safety::Kept;
-    for (places, operations) in keys.values() {
-        match register::check(operations, &|index| places[index], history, settings) {
+    for (history_indices, operations) in keys.values() {
+        match register::check(
+            operations,
+            &|index| history_indices[index],
+            history,
+            settings,
+        ) {
             Safety::Kept => {}
             Safety::Undecided => safety = Safety::Undecided,
             Safety::Violated(mut finding) => {
-                let start = finding.blamed.map(|place| history[place].start);
-                let earlier_writes = places.iter().filter(|place| {
-                    let kind = history[**place].outcome.response().map(|body| body.kind());
-                    matches!(kind, Some("write_ok" | "cas_ok")) && history[**place].end < start
+                let start = finding
+                    .blamed
+                    .map(|history_index| history[history_index].start);
+                let earlier_writes = history_indices.iter().filter(|history_index| {
+                    let kind = history[**history_index]
+                        .outcome
+                        .response()
+                        .map(|body| body.kind());
+                    matches!(kind, Some("write_ok" | "cas_ok"))
+                        && history[**history_index].end < start
                 });
-                if let Some(write) = earlier_writes.max_by_key(|place| history[**place].end) {
+                if let Some(write) =
+                    earlier_writes.max_by_key(|history_index| history[**history_index].end)
+                {
                     finding.requests.insert(0, *write);
                 }
                 return Safety::Violated(finding);

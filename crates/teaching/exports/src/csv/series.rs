@@ -1,4 +1,4 @@
-//! Metrics over time.
+//! Exports the metrics over time as CSV, sampled at a fixed interval.
 
 use faultline_session::Session;
 use faultline_session::early_end::metrics_and_end;
@@ -10,7 +10,7 @@ use super::{Cell, row};
 use crate::{ExportError, MAX_CELLS, MAX_ROWS, Progress};
 
 /// The number of events between checks of the table's size.
-const EVENTS_AT_ONCE: u64 = 100_000;
+const EVENTS_PER_CHECK: u64 = 100_000;
 
 /// Samples the metrics over time, then writes them as a table. Writing waits until the end because
 /// a node that joins adds columns.
@@ -22,9 +22,9 @@ pub(crate) struct Series {
     until: Time,
     /// Each pane's metrics at `until`.
     last: Vec<Metrics>,
-    /// All rows, once they are there.
+    /// The complete table, or `None` while sampling is in progress.
     table: Option<Table>,
-    /// Rows written.
+    /// How many rows of `table` have been written.
     written: usize,
 }
 
@@ -33,12 +33,12 @@ impl Series {
         let until = session.now();
         let count = session.pane_count();
         // The rows allowed for each pane, apart from its first and last.
-        let between = MAX_ROWS / count as u64 - 2;
-        if every == Span::ZERO || until.as_nanos() / every.as_nanos() > between {
+        let inner_rows_max = MAX_ROWS / count as u64 - 2;
+        if every == Span::ZERO || until.as_nanos() / every.as_nanos() > inner_rows_max {
             return Err(ExportError::Interval {
                 given: every,
                 until,
-                least: round_up(until.as_nanos() / between + 1),
+                least: round_up(until.as_nanos() / inner_rows_max + 1),
             });
         }
         let panes = 0..count;
@@ -93,12 +93,12 @@ impl Series {
             return Ok(true);
         };
         let before = Time::from_nanos(before);
-        let is_there = self.samples.step(before, max_events.min(EVENTS_AT_ONCE));
+        let is_done = self.samples.step(before, max_events.min(EVENTS_PER_CHECK));
         if self.samples.table().cells() > MAX_CELLS {
             let given = self.samples.every();
             return Err(ExportError::Cells { given });
         }
-        Ok(is_there)
+        Ok(is_done)
     }
 }
 

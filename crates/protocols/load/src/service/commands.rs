@@ -147,8 +147,8 @@ fn send_command(
     Ok(())
 }
 
-/// Like [`send_command`], for a change of settings. It cannot fail, because a node that is down reads the
-/// settings when it restarts.
+/// Like [`send_command`], for a change of settings. It cannot fail, because a node that is down
+/// reads the settings when it restarts.
 fn notify(run: &mut Scene<Service>, node: NodeId, command: Command) {
     let sentence = events::command(run.config(), node, &command);
     run.world.command(node, command);

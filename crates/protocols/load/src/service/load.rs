@@ -147,8 +147,8 @@ fn loads(world: &World<Node>) -> impl ExactSizeIterator<Item = f64> {
     })
 }
 
-/// The highest load so far if it beats `previous_peak`, and otherwise 0. Responses do not report every
-/// peak, because the balancer drops those that come too late.
+/// The highest load so far if it beats `previous_peak`, and otherwise 0. Responses do not report
+/// every peak, because the balancer drops those that come too late.
 fn new_all_time_peak(world: &World<Node>, previous_peak: u32) -> u32 {
     let peaks = world.nodes().iter().filter_map(|node| match node {
         Node::Server(server) if server.peak > previous_peak => Some(server.peak),

@@ -204,8 +204,8 @@ pub(crate) fn abridged(value: &Datum, max_items: usize) -> String {
     }
 }
 
-/// The items that must be kept, and the last of the others up to `max_items` in all, with an ellipsis
-/// for each gap.
+/// The items that must be kept, and the last of the others up to `max_items` in all, with an
+/// ellipsis for each gap.
 pub(crate) fn selection(
     all: &[Datum],
     max_items: usize,

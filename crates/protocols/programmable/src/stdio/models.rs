@@ -196,8 +196,8 @@ fn fractured_read(history: &History) -> Option<Finding> {
     ))
 }
 
-/// Whether the edges in `successors` lead from `first` to `second`. The search stays within one group of
-/// keys, so it is short.
+/// Whether the edges in `successors` lead from `first` to `second`. The search stays within one
+/// group of keys, so it is short.
 fn precedes(first: usize, second: usize, successors: &[Vec<usize>]) -> bool {
     let mut open = vec![first];
     let mut reached = BTreeSet::new();

@@ -25,8 +25,8 @@ use crate::hosted::Hosted;
 /// the second, they always stand beside the nodes.
 const TWO_COLUMNS_WIDTH_MIN: f32 = 30.0;
 const WIDE_STAGE_WIDTH: f32 = 62.0;
-/// The stage's width and height, in units, beyond which the picture is enlarged. `ENLARGEMENT_MAX` is the
-/// greatest factor.
+/// The stage's width and height, in units, beyond which the picture is enlarged. `ENLARGEMENT_MAX`
+/// is the greatest factor.
 const ENLARGE_ABOVE: (f32, f32) = (66.0, 21.0);
 const ENLARGEMENT_MAX: f32 = 1.22;
 /// The least width of a node in a row of them, in units.

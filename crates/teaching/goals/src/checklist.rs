@@ -54,7 +54,7 @@ impl Item {
 
 impl Checklist {
     /// Whether the checklist must be evaluated at every instant of a run, and not only at its end.
-    pub fn is_watchful(&self) -> bool {
+    pub fn needs_every_instant(&self) -> bool {
         self.ends.is_some() || self.items.iter().any(|item| item.when != When::End)
     }
 
@@ -81,7 +81,10 @@ impl Checklist {
                 replay.make()?;
                 continue;
             }
-            let next_event = replay.lab.next_time().filter(|_| self.is_watchful());
+            let next_event = replay
+                .lab
+                .next_time()
+                .filter(|_| self.needs_every_instant());
             let next_move = replay
                 .next_move()
                 .map(|command| Time::from_nanos(command.at));

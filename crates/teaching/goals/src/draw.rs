@@ -101,12 +101,12 @@ impl Draw {
     fn run(&self, base: &Run, scope: &Scope) -> Result<Run, DrawError> {
         let mut run = base.clone();
         for (name, template) in &self.params {
-            run.set(Panes::All, &[(name.clone(), spell(scope, template)?)]);
+            run.set(Panes::All, &[(name.clone(), fill_exact(scope, template)?)]);
         }
         for command in &self.timeline {
             for scope in command.scopes(scope)? {
                 let at = time(&scope, &command.entry.at)?;
-                let text = spell(&scope, &command.entry.text)?;
+                let text = fill_exact(&scope, &command.entry.text)?;
                 run.place(TimedCommand::new(at.as_nanos(), text));
             }
         }
@@ -142,7 +142,7 @@ impl<T> Repeated<T> {
 ///
 /// # Errors
 /// One of its values does not exist.
-pub fn spell(scope: &Scope, template: &[Expr]) -> Result<String, DrawError> {
+pub fn fill_exact(scope: &Scope, template: &[Expr]) -> Result<String, DrawError> {
     fn exact_text(value: &Value) -> Option<String> {
         match value {
             Value::None => None,

@@ -4,7 +4,7 @@
 use std::ops::RangeInclusive;
 
 use faultline_goals::deciding::{self, Choice};
-use faultline_goals::draw::{DrawError, Drawn, spell, time};
+use faultline_goals::draw::{DrawError, Drawn, fill_exact, time};
 use faultline_goals::expr::{Bindings, Expr, Value};
 use faultline_goals::scope::{Memory, Scope};
 use faultline_goals::{Goal, Terms};
@@ -184,7 +184,7 @@ impl Kind {
             return check_for_flaw(&memory).map(|()| None);
         }
         let rule = scope.value(&self.rule);
-        let right_answer = spell(&scope, &[Expr::Literal(rule.clone())])
+        let right_answer = fill_exact(&scope, &[Expr::Literal(rule.clone())])
             .map_err(|_| DrawError::NoValue("the rule".to_owned()))?;
         let ask = scope.fill(&self.ask);
         let scope = scope.with("answer", rule);
@@ -237,7 +237,7 @@ impl Kind {
         let mut mistakes: Vec<Mistake> = Vec::new();
         for (expr, template) in &self.mistakes {
             let choice = scope.value(expr);
-            let Ok(value) = spell(scope, &[Expr::Literal(choice.clone())]) else {
+            let Ok(value) = fill_exact(scope, &[Expr::Literal(choice.clone())]) else {
                 continue;
             };
             let is_known = |known: &Mistake| is_same(&known.value, &value);
@@ -274,9 +274,9 @@ impl Kind {
             for scope in choice.scopes(scope)? {
                 let node = choice.entry.node.as_ref();
                 let choice = Choice {
-                    value: spell(&scope, &choice.entry.value)?,
+                    value: fill_exact(&scope, &choice.entry.value)?,
                     label: scope.fill(&choice.entry.label),
-                    node: node.map(|node| spell(&scope, node)).transpose()?,
+                    node: node.map(|node| fill_exact(&scope, node)).transpose()?,
                 };
                 let is_duplicate = |other: &Choice| {
                     is_same(&other.value, &choice.value) || other.label == choice.label

@@ -146,10 +146,10 @@ fn play(
     let lab = attempt.session().lab(0);
     let (is_watched, nodes): (_, Vec<&String>) = match &goal.terms {
         Terms::Break(terms) => (
-            terms.checklist.is_watchful(),
+            terms.checklist.needs_every_instant(),
             terms.rules.iter().flat_map(|rule| &rule.nodes).collect(),
         ),
-        Terms::Tune(terms) => (terms.checklist.is_watchful(), Vec::new()),
+        Terms::Tune(terms) => (terms.checklist.needs_every_instant(), Vec::new()),
         Terms::Diagnose(_) | Terms::Design(_) => (false, Vec::new()),
         Terms::Decide(terms) => (
             true,

@@ -127,7 +127,11 @@ fn interval(every: Option<&Text>, lesson: &Lesson) -> Result<Span, Problem> {
 
 fn actions(response: &Goal) -> Result<Vec<(String, String)>, &'static str> {
     let terms = match &response.terms {
-        Terms::Break(terms) if !terms.checklist.is_watchful() && terms.stop_on.is_none() => terms,
+        Terms::Break(terms)
+            if !terms.checklist.needs_every_instant() && terms.stop_on.is_none() =>
+        {
+            terms
+        }
         _ => {
             return Err(
                 "scores must cover the same period, so use only end items, and neither ends nor stop_on",

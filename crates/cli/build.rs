@@ -11,7 +11,7 @@ use miniz_oxide::deflate::compress_to_vec;
 
 const LESSONS: &str = "../../lessons";
 /// If set, a development build embeds the source as a release build does.
-const EMBED: &str = "FAULTLINE_EMBED_SOURCE";
+const EMBED_VARIABLE: &str = "FAULTLINE_EMBED_SOURCE";
 
 fn main() -> io::Result<()> {
     let folder = |name| PathBuf::from(env::var_os(name).expect("Cargo sets this variable"));
@@ -26,11 +26,11 @@ fn main() -> io::Result<()> {
 /// later, when the checkout may have changed or gone. A development build only records the
 /// checkout's path, so that editing the page does not relink the executable.
 fn pack_source(root: &Path, out: &Path) -> io::Result<()> {
-    println!("cargo::rerun-if-env-changed={EMBED}");
+    println!("cargo::rerun-if-env-changed={EMBED_VARIABLE}");
     let is_release = env::var("PROFILE").is_ok_and(|profile| profile == "release");
     let mut list = Vec::new();
     let mut contents = Vec::new();
-    if is_release || env::var_os(EMBED).is_some() {
+    if is_release || env::var_os(EMBED_VARIABLE).is_some() {
         println!("cargo::rustc-env=FAULTLINE_CHECKOUT=");
         // Only `static` is watched for new files. A new file elsewhere matters only once an
         // existing, watched file refers to it.
@@ -50,7 +50,7 @@ fn pack_source(root: &Path, out: &Path) -> io::Result<()> {
 fn list_lessons(out: &Path) -> io::Result<()> {
     println!("cargo::rerun-if-changed={LESSONS}");
     let mut files = Vec::new();
-    collect("", &mut files)?;
+    collect_lesson_files("", &mut files)?;
     files.sort();
     let entry = |file: &String| {
         let path = format!(r#"concat!(env!("CARGO_MANIFEST_DIR"), "/{LESSONS}/", {file:?})"#);
@@ -60,7 +60,7 @@ fn list_lessons(out: &Path) -> io::Result<()> {
     fs::write(out.join("lessons.rs"), format!("&[{entries}]"))
 }
 
-fn collect(prefix: &str, files: &mut Vec<String>) -> io::Result<()> {
+fn collect_lesson_files(prefix: &str, files: &mut Vec<String>) -> io::Result<()> {
     for entry in fs::read_dir(Path::new(LESSONS).join(prefix))? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
@@ -68,7 +68,7 @@ fn collect(prefix: &str, files: &mut Vec<String>) -> io::Result<()> {
             continue;
         }
         if entry.path().is_dir() {
-            collect(&format!("{prefix}{name}/"), files)?;
+            collect_lesson_files(&format!("{prefix}{name}/"), files)?;
         } else if [".toml", ".md", ".py", ".svg"]
             .iter()
             .any(|end| name.ends_with(end))

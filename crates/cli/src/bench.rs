@@ -14,7 +14,7 @@ use crate::failure::Failure;
 use crate::output::{Plain, json};
 
 /// How many rounds each loop runs with --limit; odd, so that there is a median.
-const TURNS: usize = 7;
+const LIMIT_ROUNDS: usize = 7;
 
 /// Benchmark the simulation kernel on a fixed workload.
 ///
@@ -35,7 +35,7 @@ pub struct Args {
     #[arg(long)]
     trace: bool,
     /// The workload's seed; the reference values are for seed 42.
-    #[arg(long, value_name = "NUMBER", default_value_t = workloads::SEED, value_parser = seed, allow_negative_numbers = true)]
+    #[arg(long, value_name = "NUMBER", default_value_t = workloads::SEED, value_parser = parse_seed, allow_negative_numbers = true)]
     seed: u32,
     /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
@@ -69,7 +69,7 @@ impl Workload {
     }
 }
 
-/// The reported figures.
+/// The benchmark's results, as the text and JSON output report them.
 #[derive(Serialize)]
 struct Measurement {
     workload: &'static str,
@@ -107,13 +107,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let measurement = measure(args)?;
     match args.format {
         Plain::Json => json::line(&measurement, out)?,
-        Plain::Text => text(&measurement, out)?,
+        Plain::Text => write_text(&measurement, out)?,
     }
     Ok(ExitCode::SUCCESS)
 }
 
 fn measure(args: &Args) -> Result<Measurement, Failure> {
-    let turns = if args.limit { TURNS } else { 1 };
+    let rounds = if args.limit { LIMIT_ROUNDS } else { 1 };
     let options = Options {
         trace: args.trace,
         limit: args.limit,
@@ -121,23 +121,23 @@ fn measure(args: &Args) -> Result<Measurement, Failure> {
     };
     let mut reports = Vec::new();
     let mut memory = Memory::default();
-    for _ in 0..turns {
-        let (report, used) = once(args.workload.name(), args.seed, &options)?;
+    for _ in 0..rounds {
+        let (report, usage) = run_once(args.workload.name(), args.seed, &options)?;
         reports.push(report);
-        memory = used;
+        memory = usage;
     }
-    let middle =
+    let median_of =
         |value: &dyn Fn(&Report) -> f64| median(&reports.iter().map(value).collect::<Vec<_>>());
     let first = &reports[0];
-    let seconds = middle(&|report| report.seconds);
+    let seconds = median_of(&|report| report.seconds);
     let per_s = |seconds: f64| first.events as f64 / seconds;
     let limit = args.limit.then(|| {
-        let bare = middle(&|report| report.limit.map_or(f64::NAN, |limit| limit.seconds));
+        let bare = median_of(&|report| report.limit.map_or(f64::NAN, |limit| limit.seconds));
         Limit {
             seconds: bare,
             events_per_s: per_s(bare),
             ratio: bare / seconds,
-            turns,
+            turns: rounds,
             agrees: reports
                 .iter()
                 .all(|report| report.limit.is_some_and(|limit| limit.agrees)),
@@ -148,7 +148,7 @@ fn measure(args: &Args) -> Result<Measurement, Failure> {
         events: first.events,
         seconds,
         events_per_s: per_s(seconds),
-        setup_s: middle(&|report| report.setup_s),
+        setup_s: median_of(&|report| report.setup_s),
         peak_bytes: memory.peak_bytes,
         allocations: memory.loop_allocations,
         mean_wait: match first.check {
@@ -171,12 +171,12 @@ struct Memory {
 /// Runs a workload once. The workload reads the clock before it builds the model, before the event
 /// loop and after it, so the clock's closure also samples memory use at those moments. Any later
 /// readings come from the bare loop.
-fn once(name: &str, seed: u32, options: &Options) -> Result<(Report, Memory), Failure> {
+fn run_once(name: &str, seed: u32, options: &Options) -> Result<(Report, Memory), Failure> {
     let origin = Instant::now();
     let mut reading = 0;
     let mut bytes_before = 0;
     let mut allocations_before = 0;
-    let mut used = Memory::default();
+    let mut usage = Memory::default();
     let mut clock = || {
         reading += 1;
         match reading {
@@ -186,7 +186,7 @@ fn once(name: &str, seed: u32, options: &Options) -> Result<(Report, Memory), Fa
             }
             2 => allocations_before = memory::allocations(),
             3 => {
-                used = Memory {
+                usage = Memory {
                     peak_bytes: u64::try_from(memory::peak() - bytes_before).unwrap_or(0),
                     loop_allocations: memory::allocations() - allocations_before,
                 };
@@ -196,10 +196,10 @@ fn once(name: &str, seed: u32, options: &Options) -> Result<(Report, Memory), Fa
         origin.elapsed().as_secs_f64()
     };
     let report = workloads::run(name, seed, options, &mut clock).map_err(Failure::refused)?;
-    Ok((report, used))
+    Ok((report, usage))
 }
 
-fn text(measurement: &Measurement, out: &mut dyn Write) -> io::Result<()> {
+fn write_text(measurement: &Measurement, out: &mut dyn Write) -> io::Result<()> {
     const MILLION: f64 = 1e6;
     let trace = if measurement.trace {
         ", recording the full trace"
@@ -257,7 +257,7 @@ fn text(measurement: &Measurement, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn seed(text: &str) -> Result<u32, String> {
+fn parse_seed(text: &str) -> Result<u32, String> {
     text.parse()
         .map_err(|_| format!("{text:?} is not a whole number from 0 to {}", u32::MAX))
 }

@@ -107,11 +107,11 @@ struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     found_in: Option<u64>,
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
-    broken: Option<Broken>,
+    broken: Option<Violation>,
 }
 
 #[derive(Serialize)]
-struct Broken {
+struct Violation {
     property: String,
     /// When the property is violated.
     at: String,
@@ -128,13 +128,17 @@ struct Step {
 }
 
 impl Args {
-    /// Makes batches of runs until the search is over, or has used its `--budget` or its `--runs`.
-    fn repeat(&self, mut batch: impl FnMut() -> Result<Explored, Failure>) -> Result<(), Failure> {
+    /// Calls `batch`, which makes one batch of runs, until the search is over or has used its
+    /// `--budget` or its `--runs`.
+    fn run_batches(
+        &self,
+        mut batch: impl FnMut() -> Result<Explored, Failure>,
+    ) -> Result<(), Failure> {
         let end = Instant::now() + Duration::from_nanos(self.budget.as_nanos());
         while Instant::now() < end {
-            let so_far = batch()?;
-            let has_enough = self.runs.is_some_and(|most| so_far.runs >= most);
-            if so_far.is_over || so_far.found.is_none() && has_enough {
+            let progress = batch()?;
+            let has_enough = self.runs.is_some_and(|max_runs| progress.runs >= max_runs);
+            if progress.is_over || progress.found.is_none() && has_enough {
                 break;
             }
         }
@@ -158,7 +162,7 @@ impl Report {
             found_in: explored.found_in,
             broken: explored
                 .found
-                .map(|found| broken(session, found))
+                .map(|found| violation(session, found))
                 .transpose()?,
         })
     }
@@ -168,7 +172,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     refuse_as_system(&args.system)?;
     let system = args.lessons.system(&args.system)?;
     let mut run = Run::of_system(system.name, args.seed);
-    let mut named = program::UNNAMED.into();
+    let mut program_name = program::UNNAMED.into();
     if args.code.is_none() {
         run.params.extend(
             system
@@ -179,21 +183,23 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     args.design.apply(&mut run, &args.set)?;
     if system.protocol.is_some() {
-        named = faultline_systems::protocol::FILE.into();
+        program_name = faultline_systems::protocol::FILE.into();
     }
     if let Some(path) = &args.code {
         run.code = program::read(path)?;
-        named = program::name(path);
+        program_name = program::name(path);
         program::select(&mut run, &Course::default(), &args.set);
     }
     crate::fallback::extend_lab(&mut run);
-    crate::fallback::with_services(system.name, run, |run| explore(args, run, &named, out))
+    crate::fallback::with_services(system.name, run, |run| {
+        explore(args, run, &program_name, out)
+    })
 }
 
 fn explore(
     args: &Args,
     mut run: Run,
-    named: &str,
+    program_name: &str,
     out: &mut dyn Write,
 ) -> Result<ExitCode, Failure> {
     let system = args.lessons.system(&run.system)?;
@@ -215,7 +221,7 @@ fn explore(
             fault.text
         )));
     }
-    let session = execute(&Course::default(), run, named)?;
+    let session = execute(&Course::default(), run, program_name)?;
     let mut request = ExploreRequest {
         run: session.undisturbed(0),
         property: args.property.clone(),
@@ -225,13 +231,14 @@ fn explore(
         return design::check(args, &session, request, out);
     }
     request.run.until = args.until.map_or(request.run.until, Time::as_nanos);
-    let calm = request.run.clone();
-    let (begun, untried) = program::start(&calm, named, |lab| {
+    let fault_free = request.run.clone();
+    let (exploration, untried) = program::start(&fault_free, program_name, |lab| {
         (Exploration::new(request, lab), untried_commands(lab))
     })?;
-    let mut search = begun.map_err(Failure::refused)?;
-    args.repeat(|| {
-        let run_trial = |trial: &Trial| program::start(&trial.run, named, |lab| trial.outcome(lab));
+    let mut search = exploration.map_err(Failure::refused)?;
+    args.run_batches(|| {
+        let run_trial =
+            |trial: &Trial| program::start(&trial.run, program_name, |lab| trial.outcome(lab));
         let outcomes: Result<Vec<Outcome>, Failure> =
             search.trials().par_iter().map(run_trial).collect();
         search.take(outcomes?);
@@ -244,7 +251,7 @@ fn explore(
     };
     match args.format {
         Plain::Json => json::line(&report, out)?,
-        Plain::Text => text(&report, out)?,
+        Plain::Text => write_text(&report, out)?,
     }
     if matches!(args.format, Plain::Text) && report.found == 0 && !untried.is_empty() {
         say(&format!(
@@ -282,7 +289,7 @@ fn untried_commands(lab: &Lab) -> Vec<String> {
     verbs.filter(|verb| !is_given(verb)).collect()
 }
 
-fn broken(session: &Session, found: Counterexample) -> Result<Broken, Failure> {
+fn violation(session: &Session, found: Counterexample) -> Result<Violation, Failure> {
     let replayed = execute(
         &Course::default(),
         session.disturbed(0, &found),
@@ -293,7 +300,7 @@ fn broken(session: &Session, found: Counterexample) -> Result<Broken, Failure> {
         at: Time::from_nanos(at).to_string(),
         command,
     };
-    Ok(Broken {
+    Ok(Violation {
         property: found.property,
         at: Time::from_nanos(found.at).to_string(),
         seed: found.seed,
@@ -302,7 +309,7 @@ fn broken(session: &Session, found: Counterexample) -> Result<Broken, Failure> {
     })
 }
 
-fn text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
+fn write_text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
     let runs = grouped(report.explored);
     let states = grouped(report.states);
     writeln!(
@@ -318,7 +325,7 @@ fn text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
         };
         writeln!(out, "  {name}: with {faults}")?;
     }
-    let Some(broken) = &report.broken else {
+    let Some(violation) = &report.broken else {
         writeln!(out, "No counterexample found.")?;
         if report.idle {
             writeln!(
@@ -337,11 +344,11 @@ fn text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
     writeln!(
         out,
         "{} is violated at {} with seed {}:",
-        broken.property, broken.at, broken.seed
+        violation.property, violation.at, violation.seed
     )?;
-    for Step { at, command } in &broken.schedule {
+    for Step { at, command } in &violation.schedule {
         writeln!(out, "  {at:>8}  {command}")?;
     }
-    writeln!(out, "{}", broken.link)?;
+    writeln!(out, "{}", violation.link)?;
     Ok(())
 }

@@ -18,7 +18,9 @@ use crate::failure::{Failure, one_line, say};
 use crate::program::UNNAMED;
 use crate::source::{Source, names_file};
 use faultline_course::nearest::did_you_mean;
-pub use search::{is_course, misnamed_course_file, nearest_folder, stray_edits, within};
+pub use search::{
+    is_course, misnamed_course_file, nearest_folder, resolve_lessons_folder, stray_edits,
+};
 
 /// The name of the lessons folder, which is looked for in the working directory and its ancestors.
 pub const FOLDER: &str = "lessons";
@@ -36,7 +38,7 @@ pub struct LessonsFolder {
     lessons: Option<PathBuf>,
 }
 
-/// The course from which a folder takes what it lacks.
+/// Chooses the base course, which supplies any files that a lessons folder lacks.
 #[derive(clap::Args)]
 pub struct Base {
     /// The folder takes the place of the built-in course, as a fork's does once it is compiled in.
@@ -45,7 +47,7 @@ pub struct Base {
 }
 
 impl Base {
-    /// The course of a folder's files.
+    /// Combines a folder's files with the base course.
     pub fn select(&self, files: Files) -> Result<Selection, Failure> {
         let base = if self.as_built_in {
             files.clone()
@@ -68,7 +70,10 @@ impl Base {
 impl LessonsFolder {
     /// The folder that was named or found; none for the built-in course.
     pub fn folder(&self) -> Option<PathBuf> {
-        self.lessons.clone().map(within).or_else(nearest_folder)
+        self.lessons
+            .clone()
+            .map(resolve_lessons_folder)
+            .or_else(nearest_folder)
     }
 
     /// Warns on standard error of edits files that are misplaced and so have no effect. Commands
@@ -102,8 +107,8 @@ impl LessonsFolder {
         // Only the built-in course is excerpted. Any other is compiled whole, so that its problems
         // are reported.
         let is_built_in = *selection.files() == built_in()?;
-        let part = is_built_in.then(|| excerpt(&selection, name)).flatten();
-        let course = part.map_or_else(|| compiled(&selection, &origin), Ok)?;
+        let subset = is_built_in.then(|| excerpt(&selection, name)).flatten();
+        let course = subset.map_or_else(|| compiled(&selection, &origin), Ok)?;
         Ok((course, selection))
     }
 
@@ -138,7 +143,7 @@ impl LessonsFolder {
 
     /// A course with a single lesson, and its source files. `given` is a lesson's name or link, or
     /// a story's link or file. The lesson's options are in the order in which the page shows them.
-    pub fn only(&self, given: &str) -> Result<(Course, Selection), Failure> {
+    pub fn single_lesson_course(&self, given: &str) -> Result<(Course, Selection), Failure> {
         let (course, sources) = self.course_and_sources()?;
         self.warn_of_stray_edits();
         let address = if given.contains('#') || names_file(given) {
@@ -157,7 +162,7 @@ impl LessonsFolder {
             _ => given,
         };
         if let Some(edits) = Edits::in_address(&address).map_err(Failure::refused)? {
-            return self.copy(&edits, &sources);
+            return self.with_linked_edits(&edits, &sources);
         }
         let mut standalone = None;
         if let Some(story) = address.saved_story().map_err(Failure::refused)? {
@@ -179,8 +184,12 @@ impl LessonsFolder {
         Ok((Course::of(lesson), sources))
     }
 
-    /// Like [`Self::only`], for the edits in a link, which replace any that the course has.
-    fn copy(&self, edits: &Edits, sources: &Selection) -> Result<(Course, Selection), Failure> {
+    /// Like [`Self::single_lesson_course`], for the edits in a link, which replace any that the course has.
+    fn with_linked_edits(
+        &self,
+        edits: &Edits,
+        sources: &Selection,
+    ) -> Result<(Course, Selection), Failure> {
         let unedited = sources.without_edits();
         let course = compiled(&unedited, "the course")?;
         let mut lesson = match (&edits.story, course.lesson(&edits.lesson)) {
@@ -222,17 +231,17 @@ impl LessonsFolder {
 
     /// Installs the course's protocols, unless a stored run's system is already known. If the
     /// system is still unknown afterwards, opening the run reports that.
-    pub fn provide(&self, run: &Run) -> Result<(), Failure> {
+    pub fn install_protocols(&self, run: &Run) -> Result<(), Failure> {
         self.course_for(&run.system).map(drop)
     }
 
-    /// The course needed to run `of`, a lesson or a protocol. It is empty if `of` is a known
+    /// The course needed to run `name`, a lesson or a protocol. It is empty if `name` is a known
     /// system.
-    pub fn course_for(&self, of: &str) -> Result<Course, Failure> {
-        if find(of).is_some() {
+    pub fn course_for(&self, name: &str) -> Result<Course, Failure> {
+        if find(name).is_some() {
             Ok(Course::default())
         } else {
-            self.course_with(of)
+            self.course_with(name)
         }
     }
 }
@@ -250,10 +259,12 @@ fn excerpt(selection: &Selection, name: &str) -> Option<Course> {
     let has_protocol = |slug: &str| files.contains_key(&format!("{slug}/{}", protocol::FILE));
     let is_needed = |slug: &&str| *slug == name || has_protocol(slug) && system_of(slug) == system;
     let needed = selection.slugs().into_iter().filter(is_needed);
-    let mut part = selection.clone();
-    part.keep_only(&Vec::from_iter(needed.map(str::to_owned)))
+    let mut subset = selection.clone();
+    subset
+        .keep_only(&Vec::from_iter(needed.map(str::to_owned)))
         .ok()?;
-    part.compile()
+    subset
+        .compile()
         .ok()
         .filter(|course| !course.lessons.is_empty())
 }
@@ -326,11 +337,15 @@ pub fn select(folder: &Path) -> Result<Selection, Failure> {
 }
 
 /// A problem as `path:line:column: message`.
-pub fn locate(folder: Option<&Path>, selection: &Selection, fault: &Diagnostic) -> String {
-    let slug = fault.file.split('/').next().unwrap_or_default();
+pub fn locate(folder: Option<&Path>, selection: &Selection, diagnostic: &Diagnostic) -> String {
+    let slug = diagnostic.file.split('/').next().unwrap_or_default();
     match folder.filter(|_| !selection.is_included(slug)) {
-        Some(folder) => format!("{}{}{fault}", folder.display(), std::path::MAIN_SEPARATOR),
-        None => format!("{BUILT_IN_NAME}: {fault}"),
+        Some(folder) => format!(
+            "{}{}{diagnostic}",
+            folder.display(),
+            std::path::MAIN_SEPARATOR
+        ),
+        None => format!("{BUILT_IN_NAME}: {diagnostic}"),
     }
 }
 
@@ -345,11 +360,13 @@ pub fn built_in() -> Result<Files, Failure> {
 
 /// The course, or its first problem.
 pub fn compiled(selection: &Selection, origin: &str) -> Result<Course, Failure> {
-    selection.compile().map_err(|faults| {
-        let first = faults.first().map_or_else(String::new, ToString::to_string);
+    selection.compile().map_err(|diagnostics| {
+        let first = diagnostics
+            .first()
+            .map_or_else(String::new, ToString::to_string);
         Failure::Failed(format!(
             "{origin}: {first} ({} in total; see faultline lint)",
-            faults.len()
+            diagnostics.len()
         ))
     })
 }
@@ -383,9 +400,9 @@ mod tests {
     fn an_excerpt_has_the_same_opening_as_the_course_and_little_else() {
         let selection = Selection::new(built_in().unwrap(), Files::new());
         for lesson in selection.compile().unwrap().lessons {
-            let part = excerpt(&selection, &lesson.slug).expect(&lesson.slug);
-            assert_eq!(part.lesson(&lesson.slug).unwrap().opening, lesson.opening);
-            assert!(part.lessons.len() <= 2, "{}", lesson.slug);
+            let subset = excerpt(&selection, &lesson.slug).expect(&lesson.slug);
+            assert_eq!(subset.lesson(&lesson.slug).unwrap().opening, lesson.opening);
+            assert!(subset.lessons.len() <= 2, "{}", lesson.slug);
         }
         let paxos = excerpt(&selection, "paxos").unwrap();
         assert_eq!(paxos.lessons[0].slug, "47-paxos");

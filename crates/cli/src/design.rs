@@ -17,7 +17,7 @@ use crate::input;
 
 type Params = Vec<(String, String)>;
 
-// A doc comment would end up in --help.
+// The `--design` option. This is not a doc comment, because clap would show that in --help.
 #[derive(clap::Args)]
 pub struct DesignFile {
     /// For the system `studio`: a design's file, or an example's name. Each of its settings is a
@@ -58,15 +58,15 @@ impl DesignFile {
 /// Converts the values in `set` that are a design's settings to the form in which a run stores
 /// them. Other parameters are left unchanged, for the run to validate.
 fn in_normal_form(run: &Run, set: &[(String, String)]) -> Result<Params, Failure> {
-    let mut normal = set.to_vec();
+    let mut normalised = set.to_vec();
     let Some(system) = find(&run.system).filter(|system| system.takes_design()) else {
-        return Ok(normal);
+        return Ok(normalised);
     };
-    let of_panes = run.panes.iter().flat_map(|pane| &pane.set);
+    let pane_params = run.panes.iter().flat_map(|pane| &pane.set);
     let mut designs: Params = run
         .params
         .iter()
-        .chain(of_panes)
+        .chain(pane_params)
         .chain(set)
         .cloned()
         .collect();
@@ -74,7 +74,7 @@ fn in_normal_form(run: &Run, set: &[(String, String)]) -> Result<Params, Failure
     let specs = system
         .values(&designs)
         .map_or(&[][..], |values| values.specs());
-    for (name, text) in &mut normal {
+    for (name, text) in &mut normalised {
         // Accept the site's settings without `Site.`, because a design file has them at its top
         // level with no prefix.
         if Site::PARAMS.iter().any(|spec| spec.name == name.trim()) {
@@ -84,14 +84,15 @@ fn in_normal_form(run: &Run, set: &[(String, String)]) -> Result<Params, Failure
             .iter()
             .find(|spec| spec.name == name.trim() && !spec.is_design())
         {
-            *text = argument(name, spec, text)?.to_string();
+            *text = parse_setting(name, spec, text)?.to_string();
         }
     }
-    Ok(normal)
+    Ok(normalised)
 }
 
-/// A setting's value on the command line, with a note if it is a time without a unit.
-pub fn argument(name: &str, spec: &ParamSpec, text: &str) -> Result<Value, Failure> {
+/// Parses a setting's value from the command line. A time without a unit is read as seconds, and a
+/// note says so.
+pub fn parse_setting(name: &str, spec: &ParamSpec, text: &str) -> Result<Value, Failure> {
     if let Ok(value) = value::read(spec, text, BareTime::Refused) {
         return Ok(value);
     }
@@ -121,11 +122,12 @@ fn read(path: &Path) -> Result<String, Failure> {
             did_you_mean(name.trim_end_matches(".toml"), examples())
         )));
     }
-    Ok(in_file(path, Design::parse)?.to_toml())
+    Ok(parse_file(path, Design::parse)?.to_toml())
 }
 
-/// The design in the file that `--design` names.
-pub fn in_file<T>(
+/// Reads the file that `--design` names and parses it with `parse`. An error names the file and the
+/// line.
+pub fn parse_file<T>(
     path: &Path,
     parse: impl Fn(&str) -> Result<T, DesignError>,
 ) -> Result<T, Failure> {

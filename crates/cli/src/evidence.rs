@@ -4,7 +4,7 @@ use faultline_course::suite::Suite;
 use faultline_systems::find;
 
 /// The ways in which a protocol's functions can read the messages of a run.
-const READS_MESSAGES: [&str; 3] = [".sent(", ".received(", ".happened_before("];
+const MESSAGE_QUERIES: [&str; 3] = [".sent(", ".received(", ".happened_before("];
 
 /// Prints a note if a suite's protocol has no fixed class and never inspects messages. It is not an
 /// error, because only the suite's author knows what the messages should show.
@@ -12,7 +12,7 @@ pub fn note_if_missing(suite: &Suite) {
     let Some(protocol) = find(&suite.system).and_then(|system| system.protocol) else {
         return;
     };
-    let reads_messages = READS_MESSAGES
+    let reads_messages = MESSAGE_QUERIES
         .iter()
         .any(|call| protocol.source.contains(call));
     if !reads_messages && !protocol.classes.iter().any(|class| class.is_fixed) {

@@ -14,7 +14,7 @@ use faultline_course::nearest::did_you_mean;
 /// a malicious link, and without a limit it could go on for days.
 const EVENTS_MAX: u64 = 200_000_000;
 /// Events between two checks of the limit.
-const EVENTS_AT_ONCE: u64 = 1_000_000;
+const EVENTS_PER_BATCH: u64 = 1_000_000;
 
 /// Opens a run and runs it up to its cursor.
 ///
@@ -24,13 +24,13 @@ pub fn execute(course: &Course, run: Run, program: &str) -> Result<Session, Fail
     let mut session = Session::open(course, run)
         .map_err(|error| Failure::Refused(format!("{error}{}", hint(&error, params))))?;
     let until = session.opens_at();
-    go_on(&mut session, until, program)?;
+    advance_to_cursor(&mut session, until, program)?;
     Ok(session)
 }
 
 /// Runs a session up to its cursor after it was opened or changed, first recording its program up
 /// to `until` if that is needed.
-pub fn go_on(session: &mut Session, until: Time, program: &str) -> Result<(), Failure> {
+pub fn advance_to_cursor(session: &mut Session, until: Time, program: &str) -> Result<(), Failure> {
     if let Some(recording) = session.recording(until) {
         let recorded = program::record(&recording, program)?;
         session.play(recorded).map_err(Failure::refused)?;
@@ -40,7 +40,7 @@ pub fn go_on(session: &mut Session, until: Time, program: &str) -> Result<(), Fa
 
 /// Runs a session up to its cursor, within the limit on events.
 pub fn settle(session: &mut Session) -> Result<(), Failure> {
-    while !session.settle(EVENTS_AT_ONCE).reached {
+    while !session.settle(EVENTS_PER_BATCH).reached {
         if session.events() > EVENTS_MAX {
             return Err(Failure::Failed(format!(
                 "stopped at {} after {EVENTS_MAX} events, the limit for one run; use a shorter \
@@ -54,7 +54,7 @@ pub fn settle(session: &mut Session) -> Result<(), Failure> {
 
 /// Notes on standard error which commands had no effect, and why, and whether the program was never
 /// called. Neither is an error, but the user probably did not intend it.
-pub fn note_what_did_nothing(session: &Session) {
+pub fn note_ineffective_inputs(session: &Session) {
     for command in session.commands() {
         if let Some(why) = &command.refused {
             let line = format!(

@@ -59,12 +59,12 @@ pub fn say(line: &str) {
 pub fn one_line(text: &str) -> String {
     text.chars()
         .flat_map(|c| {
-            let shown: Vec<char> = if c.is_control() {
+            let escaped: Vec<char> = if c.is_control() {
                 c.escape_default().collect()
             } else {
                 vec![c]
             };
-            shown
+            escaped
         })
         .collect()
 }

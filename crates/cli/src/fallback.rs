@@ -20,18 +20,19 @@ pub fn extend_lab(run: &mut Run) {
     }
 }
 
-/// Calls `work` on a run. If the user `asked_for` the system `lab` and the program turns out to
-/// call a service, prints a note and calls `work` again with services enabled. This is detected by
+/// Calls `work` on a run. If `requested_system` is `lab` and the program turns out to call a
+/// service, prints a note and calls `work` again with services enabled. The call is detected by
 /// running the program, never from its text.
 pub fn with_services<R>(
-    asked_for: &str,
+    requested_system: &str,
     mut run: Run,
     mut work: impl FnMut(Run) -> Result<R, Failure>,
 ) -> Result<R, Failure> {
-    let is_open = asked_for == "lab" && run.params.iter().all(|(name, _)| name != SERVICES);
+    let may_add_services =
+        requested_system == "lab" && run.params.iter().all(|(name, _)| name != SERVICES);
     match work(run.clone()) {
-        Err(Failure::NeedsServices(_)) if is_open => {}
-        done => return done,
+        Err(Failure::NeedsServices(_)) if may_add_services => {}
+        result => return result,
     }
     if suits_maelstrom(&run) {
         say(

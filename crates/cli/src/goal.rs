@@ -93,7 +93,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         }
         return Ok(ExitCode::SUCCESS);
     };
-    let goal = named(&goals, id)?;
+    let goal = goal_named(&goals, id)?;
     if args.variant.is_some() && !goal.has_variants() {
         return Err(Failure::Refused(format!("goal {id} has no variants")));
     } else if goal.kind() == Kind::Design {
@@ -117,13 +117,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     } else {
         &args.moves
     };
-    let mut written = Ok(());
+    let mut write_result = Ok(());
     let board = attempt.finish(script, &mut |attempt| {
-        if written.is_ok() {
-            written = write_moment(args, attempt, out);
+        if write_result.is_ok() {
+            write_result = write_moment(args, attempt, out);
         }
     });
-    written?;
+    write_result?;
     let board = board.map_err(Failure::refused)?;
     if let Some(incident) = incident_of(sources.files(), lesson) {
         incident::write(&course, &incident, &attempt, out)?;
@@ -134,7 +134,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 }
 
 /// The goal with an id.
-pub fn named<'a>(goals: &'a [Goal], id: &str) -> Result<&'a Goal, Failure> {
+pub fn goal_named<'a>(goals: &'a [Goal], id: &str) -> Result<&'a Goal, Failure> {
     goals.iter().find(|goal| goal.id == id).ok_or_else(|| {
         let ids: Vec<_> = goals.iter().map(|goal| goal.id.as_str()).collect();
         Failure::Refused(match ids[..] {

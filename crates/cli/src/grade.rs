@@ -1,4 +1,4 @@
-//! `faultline grade`: judges hand-ins for an exercise or a goal.
+//! `faultline grade`: grades hand-ins for an exercise or a goal.
 
 pub mod attempt;
 pub mod autograder;
@@ -30,7 +30,7 @@ use std::process::ExitCode;
 use faultline_course::author::{goals_of, incident_of};
 use faultline_course::suite::Verdict;
 
-use self::class::{Given, Per, Submission};
+use self::class::{Input, Per, Submission};
 use self::gradebook::Gradebook;
 use self::hand_in::Reader;
 use self::mark::Mark;
@@ -112,14 +112,15 @@ impl Args {
     fn shows_points(&self, class: &[Submission]) -> bool {
         match self.format {
             Format::Text if self.book.gradebook.is_none() => {
-                self.task.points.is_some() || class.iter().any(|submission| !submission.is_loose)
+                self.task.points.is_some()
+                    || class.iter().any(|submission| !submission.is_standalone)
             }
             format => format != Format::Junit,
         }
     }
 
     /// The hand-ins' paths and links, checked against the requested output.
-    fn inputs(&self) -> Result<Vec<Given<'_>>, Failure> {
+    fn inputs(&self) -> Result<Vec<Input<'_>>, Failure> {
         let given = class::resolve(&self.paths)?;
         if self.format == Format::Gradescope && given.len() > 1 {
             return Err(Failure::refused(
@@ -128,8 +129,8 @@ impl Args {
         }
         if let Some(out) = &self.out {
             let paths = given.iter().filter_map(|input| match input {
-                Given::Path(path) => Some(path),
-                Given::Link(_) => None,
+                Input::Path(path) => Some(path),
+                Input::Link(_) => None,
             });
             let lessons = self.task.lessons.folder();
             let inputs = paths.chain(&self.book.gradebook).chain(&lessons);
@@ -144,13 +145,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     // Exit code 1 reports on the hand-ins, so a broken course is a refusal (exit code 2) instead.
     let (course, sources) = task.course().map_err(Failure::refused)?;
     let lesson = lesson_named(&course, &task.lesson)?;
-    let all = goals_of(sources.files(), lesson);
-    let wanted = task.wanted_goals(lesson, &all)?;
+    let all_goals = goals_of(sources.files(), lesson);
+    let required_goals = task.required_goals(lesson, &all_goals)?;
     let gradebook = args.book.open()?;
     let reader = Reader {
         course: &course,
         slug: &lesson.slug,
-        goals: &wanted,
+        goals: &required_goals,
     };
     let class = class::collect(&args.inputs()?, args.per(), &reader)?;
     if let Some(book) = &gradebook {
@@ -159,22 +160,29 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     if args.per().is_none() && args.format == Format::Csv {
         class::note_split_files(&class);
     }
-    let (step, mut hand_ins) = if wanted.is_empty() {
+    let (step, mut hand_ins) = if required_goals.is_empty() {
         let suite = suite_of(lesson, task.step.as_deref())?;
         crate::evidence::note_if_missing(&suite);
-        let grades = exercise::grade(args, lesson, &suite, &all, &class)?;
+        let grades = exercise::grade(args, lesson, &suite, &all_goals, &class)?;
         (suite.step, grades)
     } else {
         let incident = incident_of(sources.files(), lesson);
-        let grades = goals::grade(args, lesson, incident.as_ref(), &all, &wanted, &class)?;
+        let grades = goals::grade(
+            args,
+            lesson,
+            incident.as_ref(),
+            &all_goals,
+            &required_goals,
+            &class,
+        )?;
         (task.step.clone().unwrap_or(task.goal.join(",")), grades)
     };
     let max_points = gradebook
         .as_ref()
         .map_or(task.max_points(), Gradebook::max_points);
-    let is_shown = args.shows_points(&class);
+    let shows_points = args.shows_points(&class);
     for (grade, submission) in hand_ins.iter_mut().zip(class) {
-        grade.mark = Mark::new(grade, submission.owner, max_points, is_shown);
+        grade.mark = Mark::new(grade, submission.owner, max_points, shows_points);
     }
     let passed = hand_ins
         .iter()
@@ -186,7 +194,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         passed: passed.count(),
         total: hand_ins.len(),
         hand_ins,
-        is_of_goals: !wanted.is_empty(),
+        is_for_goals: !required_goals.is_empty(),
     };
     let bytes = match gradebook {
         Some(book) => book.filled(&grades.hand_ins).into_bytes(),
@@ -213,7 +221,7 @@ fn formatted(args: &Args, grades: &Grades) -> Result<Vec<u8>, Failure> {
         }
         Format::Junit => junit::write(grades, &mut out)?,
         Format::Gradescope => {
-            let has_private_runs = grades.seed != 0 && !grades.is_of_goals;
+            let has_private_runs = grades.seed != 0 && !grades.is_for_goals;
             json::line(
                 &gradescope::results(&grades.hand_ins[0], has_private_runs),
                 &mut out,

@@ -1,4 +1,4 @@
-//! `faultline handout`: a lesson for paper.
+//! `faultline handout`: writes a lesson's printable worksheet or answer key.
 
 use std::io::Write;
 use std::process::ExitCode;
@@ -15,7 +15,7 @@ use crate::failure::Failure;
 use crate::lint::Engine;
 use crate::program;
 
-/// How the page lays out what it prints.
+/// The stylesheet that the page uses for printed handouts.
 pub const CSS: &str = include_str!("../../../static/page/handout.css");
 
 /// Write a lesson's printable worksheet.
@@ -52,7 +52,7 @@ Examples:
   faultline handout 05-sharding --key > sharding-key.html";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let (course, sources) = args.lessons.only(&args.lesson)?;
+    let (course, sources) = args.lessons.single_lesson_course(&args.lesson)?;
     let lesson = &course.lessons[0];
     let mut goals = goals_of(sources.files(), lesson);
     for goal in &mut goals {

@@ -1,4 +1,4 @@
-//! `faultline history`: judges a recorded history.
+//! `faultline history`: checks a recorded history for linearizability or isolation anomalies.
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -30,7 +30,7 @@ pub struct Args {
     file: PathBuf,
     /// The data model of the history; detected if left out.
     #[arg(long, value_enum)]
-    model: Option<Recorded>,
+    model: Option<DataModel>,
     /// The initial value of every register, such as 0; nothing if left out.
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
     initial: Option<String>,
@@ -64,7 +64,7 @@ impl Args {
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
-enum Recorded {
+enum DataModel {
     /// Operations on registers: read, write, cas (compare-and-set).
     Register,
     /// Operations on the strings in a key-value store: get, put, append.
@@ -136,22 +136,22 @@ Examples:
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let budget = Duration::from_nanos(args.budget.as_nanos());
-    match recording(args)? {
-        Recording::Operations(history) => judge(&history, args, budget, out),
-        Recording::Transactions(histories) => transactions::judge(&histories, budget, args, out),
+    match read_recording(args)? {
+        Recording::Operations(history) => check_operations(&history, args, budget, out),
+        Recording::Transactions(histories) => transactions::check(&histories, budget, args, out),
     }
 }
 
-fn recording(args: &Args) -> Result<Recording, Failure> {
+fn read_recording(args: &Args) -> Result<Recording, Failure> {
     let refused = |line: Option<usize>, why: String| {
         let line = line.map_or(String::new(), |line| format!(":{line}"));
         Failure::Refused(format!("{}{line}: {why}", args.file.display()))
     };
     let options = Options {
         kind: args.model.map(|model| match model {
-            Recorded::Register => Kind::Keys(Model::Register),
-            Recorded::Kv => Kind::Keys(Model::Kv),
-            Recorded::Transactions => Kind::Transactions,
+            DataModel::Register => Kind::Keys(Model::Register),
+            DataModel::Kv => Kind::Keys(Model::Kv),
+            DataModel::Transactions => Kind::Transactions,
         }),
         initial: args.initial.as_deref().map(Into::into),
     };
@@ -160,7 +160,7 @@ fn recording(args: &Args) -> Result<Recording, Failure> {
     read(&bytes, &options).map_err(|why| refused(why.line, why.cause))
 }
 
-fn judge(
+fn check_operations(
     history: &Operations,
     args: &Args,
     budget: Duration,

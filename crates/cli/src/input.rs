@@ -11,19 +11,19 @@ use crate::failure::Failure;
 /// The file name that means standard input.
 pub const STDIN: &str = "-";
 
-/// Reads at most `limit` bytes. `what` names the kind of file in an error, as in "a program".
-pub fn bytes(path: &Path, what: &str, limit: usize) -> Result<Vec<u8>, String> {
-    read(path, limit)?.ok_or_else(|| format!("{what} may have at most {limit} bytes"))
+/// Reads at most `limit` bytes. `description` names the kind of file in an error, as in "a program".
+pub fn bytes(path: &Path, description: &str, limit: usize) -> Result<Vec<u8>, String> {
+    read(path, limit)?.ok_or_else(|| format!("{description} may have at most {limit} bytes"))
 }
 
 /// Like [`bytes`], with the limit applying to the decoded text.
-pub fn text(path: &Path, what: &str, limit: usize) -> Result<String, String> {
+pub fn text(path: &Path, description: &str, limit: usize) -> Result<String, String> {
     let bytes = read(path, text::max_encoded_length(limit))?
-        .ok_or_else(|| format!("{what} may have at most {limit} bytes"))?;
+        .ok_or_else(|| format!("{description} may have at most {limit} bytes"))?;
     let text = text::decode(&bytes).map_err(|why| why.to_string())?;
     match text.len() {
         length if length > limit => Err(format!(
-            "it has {length} bytes; the limit for {what} is {limit}"
+            "it has {length} bytes; the limit for {description} is {limit}"
         )),
         _ => Ok(text),
     }
@@ -35,14 +35,14 @@ pub fn lines() -> impl Iterator<Item = Result<String, Failure>> {
     text::lines(io::stdin().lock()).map(move |line| line.map_err(failed))
 }
 
-/// None if there are more than `limit` bytes.
+/// Reads a file or standard input. Returns `None` if there are more than `limit` bytes.
 fn read(path: &Path, limit: usize) -> Result<Option<Vec<u8>>, String> {
     let mut bytes = Vec::new();
-    let most = limit as u64 + 1;
+    let read_limit = limit as u64 + 1;
     let read = if path == Path::new(STDIN) {
-        io::stdin().lock().take(most).read_to_end(&mut bytes)
+        io::stdin().lock().take(read_limit).read_to_end(&mut bytes)
     } else {
-        File::open(path).and_then(|file| file.take(most).read_to_end(&mut bytes))
+        File::open(path).and_then(|file| file.take(read_limit).read_to_end(&mut bytes))
     };
     read.map_err(|error| match error.kind() {
         io::ErrorKind::NotFound => "there is no such file".to_owned(),

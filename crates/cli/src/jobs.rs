@@ -30,9 +30,9 @@ pub const SUBCOMMAND: &str = "__job";
 /// a correct program undecided.
 const OPERATION_TIME_MAX: Duration = Duration::from_secs(30);
 
-/// Something to be done in a process of its own.
+/// A unit of work that runs in a child process.
 pub trait Work: DeserializeOwned + Serialize + Sync {
-    /// The hidden subcommand that calls [`child`] for it.
+    /// The hidden subcommand that calls [`child`] for this type of work.
     const SUBCOMMAND: &str;
     type Report: DeserializeOwned + Serialize + Send;
 
@@ -100,7 +100,8 @@ pub fn install(system: &str, protocol: &str) -> Result<(), Failure> {
 pub enum Aborted {
     /// The program asked for far too much memory at once, which fails on every machine.
     Exceeded(String),
-    /// It was stuck, or the process ended for another reason. A faster machine might have finished.
+    /// The program was stuck, or the process ended for another reason. A faster machine might have
+    /// finished.
     Unfinished(String),
 }
 
@@ -154,15 +155,15 @@ pub fn spawn<W: Work>(job: &W) -> io::Result<Result<W::Report, Aborted>> {
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()?;
-    let mut lifeline = child.stdin.take();
+    let mut child_stdin = child.stdin.take();
     let line = serde_json::to_string(job)? + "\n";
-    let sent = (lifeline.as_mut()).map(|stdin| stdin.write_all(line.as_bytes()));
+    let sent = (child_stdin.as_mut()).map(|stdin| stdin.write_all(line.as_bytes()));
     let output = child.wait_with_output()?;
-    drop(lifeline);
+    drop(child_stdin);
     sent.transpose()?;
     // A process that is stopped while it writes a later report leaves half a line.
-    let written = String::from_utf8_lossy(&output.stdout);
-    if let Some(report) = written
+    let stdout_text = String::from_utf8_lossy(&output.stdout);
+    if let Some(report) = stdout_text
         .lines()
         .rev()
         .find_map(|line| serde_json::from_str(line).ok())

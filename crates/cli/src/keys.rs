@@ -68,18 +68,18 @@ impl KeysFile {
         if let Some(name) = &self.key_column {
             return table.keys_named(name).map_err(|why| refused(&why));
         }
-        let choice = table.has_several_columns().then(|| {
+        let column_hint = table.has_several_columns().then(|| {
             let columns = table.columns_in_words();
             format!("has the columns {columns}; use --key-column to say which holds the keys")
         });
-        match (table.whole_lines(), choice) {
-            (Ok(mut file), choice) => {
+        match (table.whole_lines(), column_hint) {
+            (Ok(mut file), column_hint) => {
                 file.notes
-                    .extend(choice.map(|choice| format!("The file {choice}.")));
+                    .extend(column_hint.map(|column_hint| format!("The file {column_hint}.")));
                 Ok(file)
             }
-            (Err(KeyFileError::Columns(_) | KeyFileError::TooLong(_)), Some(choice)) => {
-                Err(refused(&format!("the file {choice}")))
+            (Err(KeyFileError::Columns(_) | KeyFileError::TooLong(_)), Some(column_hint)) => {
+                Err(refused(&format!("the file {column_hint}")))
             }
             (Err(why), _) => Err(refused(&why)),
         }
@@ -110,15 +110,15 @@ impl KeysFile {
             .iter()
             .chain(run.panes.iter().flat_map(|pane| &pane.set));
         if keys.len() > RENDEZVOUS_MAX as usize && params.any(|(_, value)| value == "rendezvous") {
-            let most = grouped(RENDEZVOUS_MAX.into());
+            let limit = grouped(RENDEZVOUS_MAX.into());
             say(&format!(
-                "note: Rendezvous hashing uses only the first {most} keys."
+                "note: Rendezvous hashing uses only the first {limit} keys."
             ));
         }
         // Invalid parameters are refused when the run opens.
         if may_extend && let Ok(values) = INFO.values(&run.params) {
-            let moving = values.span("transfer_gap").as_nanos() * keys.len() as u64;
-            run.at = run.at.max(moving + MARGIN.as_nanos());
+            let transfer_nanos = values.span("transfer_gap").as_nanos() * keys.len() as u64;
+            run.at = run.at.max(transfer_nanos + MARGIN.as_nanos());
         }
         own_keys::install(keys);
         Ok(())

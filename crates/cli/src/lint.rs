@@ -13,7 +13,7 @@ use faultline_systems::text::pluralise;
 use crate::course::{Base, COURSE_FILE, built_in, is_course, locate, nearest_folder, stray_edits};
 use crate::failure::{Failure, one_line, say};
 use crate::program;
-use crate::site::broker_fault;
+use crate::site::broker_diagnostic;
 
 /// Check lesson folders for problems.
 ///
@@ -46,13 +46,14 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         Failure::refused("there is no folder named lessons in or above this directory; specify one")
     })?;
     // Someone who has unpacked a story may name the folder above the lessons, or the lesson's own.
-    let near = [folder.clone(), folder.join("lessons"), folder.join("..")];
-    let near = &near[..2 + usize::from(folder.join("lesson.toml").is_file())];
-    let with_file = near
+    let candidates = [folder.clone(), folder.join("lessons"), folder.join("..")];
+    let candidates = &candidates[..2 + usize::from(folder.join("lesson.toml").is_file())];
+    let with_file = candidates
         .iter()
         .find(|candidate| candidate.join(COURSE_FILE).is_file());
-    let near = with_file.or_else(|| near.iter().find(|candidate| is_course(candidate)));
-    let folder = near.unwrap_or(&folder);
+    let course_folder =
+        with_file.or_else(|| candidates.iter().find(|candidate| is_course(candidate)));
+    let folder = course_folder.unwrap_or(&folder);
     let selection = args.base.select_folder(folder)?;
     // Built-in lessons were checked before the release.
     let unchanged = if args.changed {
@@ -60,20 +61,20 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     } else {
         Vec::new()
     };
-    let is_wanted =
+    let should_play =
         |slug: &str| !selection.is_included(slug) && !unchanged.iter().any(|same| same == slug);
-    let mut faults = selection.lint(&is_wanted, Some(&Engine));
-    faults.extend(broker_fault(&selection));
-    faults.extend(faultline_article::lint(&selection));
-    let located = faults
+    let mut diagnostics = selection.lint(&should_play, Some(&Engine));
+    diagnostics.extend(broker_diagnostic(&selection));
+    diagnostics.extend(faultline_article::lint(&selection));
+    let located = diagnostics
         .iter()
-        .map(|fault| locate(Some(folder), &selection, fault));
+        .map(|diagnostic| locate(Some(folder), &selection, diagnostic));
     let strays = stray_edits(folder)
         .into_iter()
         .map(|stray| one_line(&stray.to_string()));
-    let faults: Vec<_> = located.chain(strays).collect();
-    for fault in &faults {
-        writeln!(out, "{fault}")?;
+    let diagnostics: Vec<_> = located.chain(strays).collect();
+    for diagnostic in &diagnostics {
+        writeln!(out, "{diagnostic}")?;
     }
     for warning in selection.edit_warnings() {
         say(&one_line(&format!(
@@ -87,12 +88,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         out,
         "{} checked: {}",
         pluralise(lessons, "lesson"),
-        match faults.len() {
+        match diagnostics.len() {
             0 => "no problems".to_owned(),
             count => pluralise(count, "problem"),
         }
     )?;
-    Ok(if faults.is_empty() {
+    Ok(if diagnostics.is_empty() {
         ExitCode::SUCCESS
     } else {
         ExitCode::from(1)
@@ -104,19 +105,20 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 fn unchanged(selection: &Selection, built_in: &Files) -> Vec<String> {
     let is_unchanged = |lesson: &Lesson| {
         let folder = format!("{}/", lesson.slug);
-        let [own, original] = [selection.files(), built_in].map(|files| {
+        let [current, original] = [selection.files(), built_in].map(|files| {
             let files = files.iter();
             files.filter(|(path, _)| path.starts_with(&folder))
         });
         let protocol = lesson.protocol();
-        own.eq(original) && (protocol.is_empty() || built_in.values().any(|text| text == protocol))
+        current.eq(original)
+            && (protocol.is_empty() || built_in.values().any(|text| text == protocol))
     };
     let lessons = selection.compile().unwrap_or_default().lessons.into_iter();
     let lessons = lessons.filter(is_unchanged);
     lessons.map(|lesson| lesson.slug).collect()
 }
 
-/// Plays the lessons' programs.
+/// Runs the lessons' Python programs for the lesson compiler.
 pub struct Engine;
 
 impl faultline_course::Engine for Engine {

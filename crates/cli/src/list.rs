@@ -41,7 +41,7 @@ Examples:
   faultline list sharding --format json
   faultline list studio --design shop.toml";
 
-/// Everything, as JSON shows it.
+/// The whole listing, as JSON shows it.
 #[derive(Serialize)]
 struct Listing<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -97,7 +97,7 @@ enum Range {
 }
 
 /// A system with its parameters' defaults, which for the studio come from a design.
-type Listed = (&'static SystemInfo, Values);
+type SystemDefaults = (&'static SystemInfo, Values);
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (lessons, systems) = match &args.system {
@@ -117,12 +117,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     };
     match args.format {
         Plain::Json => json::line(&listing(lessons.as_deref(), &systems), out)?,
-        Plain::Text => text(lessons.as_deref(), &systems, out)?,
+        Plain::Text => write_text(lessons.as_deref(), &systems, out)?,
     }
     Ok(ExitCode::SUCCESS)
 }
 
-fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[Listed]) -> Listing<'a> {
+fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[SystemDefaults]) -> Listing<'a> {
     let lessons = lessons.map(|lessons| {
         lessons
             .iter()
@@ -182,9 +182,9 @@ fn param((spec, default): (&ParamSpec, Value)) -> ParamEntry {
     }
 }
 
-fn text(
+fn write_text(
     lessons: Option<&[Lesson]>,
-    systems: &[Listed],
+    systems: &[SystemDefaults],
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
     if let Some(lessons) = lessons {
@@ -216,26 +216,26 @@ fn text(
             "  A run lasts {} unless you set --until.",
             system.duration
         )?;
-        section(
+        write_section(
             "Parameters (--set name=value)",
             defaults.iter().map(param_row),
             out,
         )?;
-        section(
+        write_section(
             "Commands (--at time \"command\")",
             system.commands.iter().map(command_row),
             out,
         )?;
         let functions = system.code.as_ref().map_or(&[][..], |code| code.functions);
-        section(
+        write_section(
             "Functions that a program can define (--code FILE)",
             functions
                 .iter()
                 .map(|function| vec![function.usage.to_owned(), function.help.to_owned()]),
             out,
         )?;
-        section("Metrics", system.metrics.iter().map(metric_row), out)?;
-        section(
+        write_section("Metrics", system.metrics.iter().map(metric_row), out)?;
+        write_section(
             "Checkers (tests.toml)",
             faultline_systems::checkers(system.name)
                 .map(|checker| vec![checker.name.to_owned(), checker.help.to_owned()]),
@@ -253,7 +253,7 @@ fn text(
     Ok(())
 }
 
-fn section(
+fn write_section(
     title: &str,
     rows: impl Iterator<Item = Vec<String>>,
     out: &mut dyn Write,

@@ -134,7 +134,7 @@ fn main() -> ExitCode {
         Err(error) => return without_command(&error, is_test),
     };
     let mut out = BufWriter::new(io::stdout().lock());
-    let done = match command {
+    let result = match command {
         Command::List(args) => list::command(&args, &mut out),
         Command::Run(args) => run::command(&args, &mut out),
         Command::Sweep(args) => sweep::command(&args, &mut out),
@@ -170,7 +170,7 @@ fn main() -> ExitCode {
     };
     // Output that was written before a failure must still be flushed.
     let flushed = out.flush().map_err(Failure::from);
-    match done.and_then(|code| flushed.map(|()| code)) {
+    match result.and_then(|code| flushed.map(|()| code)) {
         Ok(code) => code,
         Err(failure) => failure.report(),
     }

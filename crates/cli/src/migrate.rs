@@ -62,8 +62,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     writeln!(out, "\n{} converted.", pluralise(converted.len(), "lesson"))?;
     if !converted.is_empty() {
         writeln!(out, "{ADVICE}")?;
-        for fault in remaining_faults(&converted).unwrap_or_else(|why| vec![why]) {
-            writeln!(out, "To fix: {fault}")?;
+        for diagnostic in remaining_diagnostics(&converted).unwrap_or_else(|why| vec![why]) {
+            writeln!(out, "To fix: {diagnostic}")?;
         }
     }
     Ok(ExitCode::from(u8::from(failed)))
@@ -92,7 +92,7 @@ fn lesson_folders(given: &Path) -> Result<Vec<PathBuf>, Failure> {
     )))
 }
 
-/// None if the lesson needs no conversion.
+/// Converts the lesson in `folder` in place. Returns `None` if it needs no conversion.
 fn convert(folder: &Path) -> Result<Option<Migrated>, String> {
     let files = read_folder(folder)?;
     if files
@@ -109,7 +109,7 @@ fn convert(folder: &Path) -> Result<Option<Migrated>, String> {
     // Back up both originals before either file is replaced.
     for (name, _) in new {
         let original = format!("{name}{ORIGINAL_SUFFIX}");
-        keep(&folder.join(name), &folder.join(&original))
+        back_up(&folder.join(name), &folder.join(&original))
             .map_err(|why| format!("{original}: {why}"))?;
     }
     for (name, text) in new {
@@ -118,7 +118,7 @@ fn convert(folder: &Path) -> Result<Option<Migrated>, String> {
     Ok(Some(lesson))
 }
 
-fn keep(file: &Path, copy: &Path) -> io::Result<()> {
+fn back_up(file: &Path, copy: &Path) -> io::Result<()> {
     if !copy.exists() {
         fs::copy(file, copy)?;
     } else if fs::read(copy)? != fs::read(file)? {
@@ -130,18 +130,18 @@ fn keep(file: &Path, copy: &Path) -> io::Result<()> {
 }
 
 /// Lint's findings for these lessons, which are all in one course.
-fn remaining_faults(lessons: &[PathBuf]) -> Result<Vec<String>, String> {
+fn remaining_diagnostics(lessons: &[PathBuf]) -> Result<Vec<String>, String> {
     let lessons: Vec<_> = lessons.iter().flat_map(fs::canonicalize).collect();
     let course = lessons.first().and_then(|lesson| lesson.parent());
     let course = course
         .filter(|course| course.join("course.toml").is_file())
         .ok_or("there is no course.toml beside the lesson's folder; move it into a course")?;
-    let mut faults = lint(&read_folder(course)?, Some(&Engine));
-    faults.retain(|fault| {
-        fault
+    let mut diagnostics = lint(&read_folder(course)?, Some(&Engine));
+    diagnostics.retain(|diagnostic| {
+        diagnostic
             .file
             .split_once('/')
             .is_none_or(|(slug, _)| lessons.iter().any(|lesson| lesson.ends_with(slug)))
     });
-    Ok(faults.iter().map(ToString::to_string).collect())
+    Ok(diagnostics.iter().map(ToString::to_string).collect())
 }

@@ -10,7 +10,7 @@ use std::process::ExitCode;
 use faultline_course::MAX_TITLE;
 use faultline_course::author::Selection;
 
-use crate::course::{self, COURSE_FILE, FOLDER, nearest_folder, within};
+use crate::course::{self, COURSE_FILE, FOLDER, nearest_folder, resolve_lessons_folder};
 use crate::failure::Failure;
 use repository::Repository;
 
@@ -45,7 +45,8 @@ const BRIEF: [(&str, &str); 5] = [
         include_str!("new/brief/solution.design.toml"),
     ),
 ];
-/// The built-in tracks that are no place for an ordinary lesson.
+/// The built-in tracks reserved for design briefs and incidents. An ordinary lesson is never put in
+/// them.
 const BRIEFS_TRACK: &str = "briefs";
 const INCIDENTS_TRACK: &str = "incidents";
 const PROTOCOL_LESSON: [(&str, &str); 8] = [
@@ -116,7 +117,11 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     {
         return repository::start(Path::new(&args.name), releases, out);
     }
-    let folder = args.lessons.clone().map(within).or_else(nearest_folder);
+    let folder = args
+        .lessons
+        .clone()
+        .map(resolve_lessons_folder)
+        .or_else(nearest_folder);
     let folder = folder.unwrap_or_else(|| FOLDER.into());
     let mut files = if folder.exists() {
         course::read_files(&folder)?
@@ -126,7 +131,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let is_new_course = !files.contains_key(COURSE_FILE);
     (files.entry(COURSE_FILE.to_owned())).or_insert_with(|| COURSE.to_owned());
     let selection = Selection::new(files, course::built_in()?);
-    let (slug, title) = name(&args.name, &selection)?;
+    let (slug, title) = slug_and_title(&args.name, &selection)?;
     let mut tracks = selection.tracks().into_iter().map(|track| track.id);
     let track = tracks.rfind(|id| match id.as_str() {
         INCIDENTS_TRACK => args.incident,
@@ -134,7 +139,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         _ => true,
     });
 
-    let system = numbered(&slug).map_or("", |(_, name)| name);
+    let system = split_number(&slug).map_or("", |(_, name)| name);
     if (args.protocol || args.incident) && faultline_systems::find(system).is_some() {
         return Err(Failure::Refused(format!(
             "there is already a system named {system}; choose another name"
@@ -172,9 +177,9 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// The folder's name and the title for what was typed.
-fn name(given: &str, selection: &Selection) -> Result<(String, String), Failure> {
-    let (number, words) = match numbered(given) {
+/// The lesson's folder name and title, derived from the name that the user typed.
+fn slug_and_title(given: &str, selection: &Selection) -> Result<(String, String), Failure> {
+    let (number, words) = match split_number(given) {
         Some((number, words)) => (Some(number), words),
         None => (None, given),
     };
@@ -198,37 +203,37 @@ fn name(given: &str, selection: &Selection) -> Result<(String, String), Failure>
 
     let built_in = course::built_in()?;
     let mut taken = Vec::new();
-    let mut after = FIRST_NUMBER;
+    let mut first_candidate = FIRST_NUMBER;
     for slug in selection.slugs() {
-        let Some((its_number, its_name)) = numbered(slug) else {
+        let Some((other_number, other_name)) = split_number(slug) else {
             continue;
         };
         let clashes = match number {
             Some(number) if selection.is_included(slug) => {
-                (number, &*name) == (its_number, its_name)
+                (number, &*name) == (other_number, other_name)
             }
-            Some(number) => number == its_number,
-            None => its_name == name && !selection.is_included(slug),
+            Some(number) => number == other_number,
+            None => other_name == name && !selection.is_included(slug),
         };
         if clashes {
             return Err(Failure::Refused(format!(
                 "the course already has the lesson {slug}; choose another name or number"
             )));
         }
-        taken.push(its_number);
+        taken.push(other_number);
         if !built_in.contains_key(&format!("{slug}/lesson.toml")) {
-            after = after.max(its_number + 1);
+            first_candidate = first_candidate.max(other_number + 1);
         }
     }
-    let free = (after..100)
+    let free = (first_candidate..100)
         .chain(0..100)
         .find(|number| !taken.contains(number));
     let number = (number.or(free)).ok_or_else(|| Failure::refused("the course has 100 lessons"))?;
     Ok((format!("{number:02}-{name}"), title))
 }
 
-/// The parts of a name such as `05-sharding`.
-fn numbered(name: &str) -> Option<(u32, &str)> {
+/// Splits a name such as `05-sharding` into its number and the rest.
+fn split_number(name: &str) -> Option<(u32, &str)> {
     let (digits, rest) = name.split_once('-')?;
     Some((digits.parse().ok().filter(|number| *number < 100)?, rest))
 }

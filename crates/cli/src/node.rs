@@ -47,11 +47,12 @@ const EXAMPLES: &str = r#"Examples:
 The first message tells the node its ID:
   {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}"#;
 
-/// Steps and memory of a program that runs for hours.
+/// The limits on interpreter steps and memory, set high because the program may run for hours.
 const STEPS_MAX: u64 = u64::MAX;
 const MEMORY_MAX: usize = 4 << 30;
-/// Lines read before they are handled. A faster sender waits, so memory stays constant.
-const LINES_AHEAD: usize = 64;
+/// How many input lines may wait to be handled. A faster sender blocks, so memory use stays
+/// constant.
+const LINE_BUFFER_CAPACITY: usize = 64;
 /// How long `on_start` waits for a `topology` message, which only some workloads send.
 const TOPOLOGY_WAIT: Duration = Duration::from_secs(1);
 
@@ -69,7 +70,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let limits = Limits {
         steps: STEPS_MAX,
         memory_bytes: MEMORY_MAX,
-        clock: program::broken_clock(&name),
+        clock: program::panicking_test_clock(&name),
         ..Limits::default()
     };
     let work = |program: Rc<dyn Program>| {
@@ -78,19 +79,19 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
                 format!("{name} does not define on_message(node, message), which every node needs");
             return Err(Failure::Refused(why));
         }
-        let served = serve(&*program, text.contains("neighbours"), out);
+        let result = serve(&*program, text.contains("neighbours"), out);
         log_printed();
-        served
+        result
     };
     watchdog::start(&name, 1);
     match run_live(source, &limits, seed, FUNCTIONS, BUILTINS, work) {
-        Ok(served) => served.map(|()| ExitCode::SUCCESS),
-        Err(fault) => {
+        Ok(result) => result.map(|()| ExitCode::SUCCESS),
+        Err(error) => {
             // There is no time limit here, so only a breakdown of the engine stops a program.
-            let is_engine_fault = fault.kind == Kind::Stopped;
-            let why = fault.to_string();
-            let fault = ProgramError::from(fault);
-            program::explain(&fault, &text, &name);
+            let is_engine_fault = error.kind == Kind::Stopped;
+            let why = error.to_string();
+            let error = ProgramError::from(error);
+            program::explain(&error, &text, &name);
             Err(if is_engine_fault {
                 Failure::Undecided(why)
             } else {
@@ -105,7 +106,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 /// Each round fires the timers that are due and then takes one message, so neither a flood of
 /// messages nor a timer that is always due can starve the other.
 fn serve(program: &dyn Program, uses_topology: bool, out: &mut dyn Write) -> Result<(), Failure> {
-    let (sender, lines) = sync_channel(LINES_AHEAD);
+    let (sender, lines) = sync_channel(LINE_BUFFER_CAPACITY);
     thread::spawn(move || {
         for line in crate::input::lines() {
             if sender.send(line).is_err() {
@@ -142,7 +143,7 @@ fn serve(program: &dyn Program, uses_topology: bool, out: &mut dyn Write) -> Res
         if line.trim().is_empty() {
             continue;
         }
-        let (from, body) = match read(&line) {
+        let (from, body) = match parse_message(&line) {
             Ok(message) => message,
             Err(why) => {
                 say(&format!("invalid message: {why}"));
@@ -152,7 +153,7 @@ fn serve(program: &dyn Program, uses_topology: bool, out: &mut dyn Write) -> Res
         match (&mut node, body.kind()) {
             (_, "init") => {
                 let mut new = Node::new(&body);
-                new.send(&from, &answer(&body, "init_ok"), out)?;
+                new.send(&from, &reply_body(&body, "init_ok"), out)?;
                 if !uses_topology {
                     new.start(program, out)?;
                 }
@@ -160,8 +161,8 @@ fn serve(program: &dyn Program, uses_topology: bool, out: &mut dyn Write) -> Res
             }
             (None, kind) => say(&format!("the first message must be init, not {kind:?}")),
             (Some(node), "topology") => {
-                node.connect(&body);
-                node.send(&from, &answer(&body, "topology_ok"), out)?;
+                node.set_topology(&body);
+                node.send(&from, &reply_body(&body, "topology_ok"), out)?;
                 node.start(program, out)?;
             }
             (Some(node), _) => node.receive(program, from, body, out)?,
@@ -175,7 +176,7 @@ fn log_printed() {
 }
 
 /// Parses a line into its sender and its body.
-fn read(line: &str) -> Result<(String, Body), String> {
+fn parse_message(line: &str) -> Result<(String, Body), String> {
     let message: Value = serde_json::from_str(line).map_err(|error| error.to_string())?;
     let (Some(from), Some(Datum::Dict(body))) = (message["src"].as_str(), datum(&message["body"]))
     else {
@@ -184,7 +185,7 @@ fn read(line: &str) -> Result<(String, Body), String> {
     Ok((from.into(), Body(Rc::new(body), None)))
 }
 
-fn answer(request: &Body, kind: &str) -> Body {
+fn reply_body(request: &Body, kind: &str) -> Body {
     let id = request.get("msg_id").cloned().unwrap_or(Datum::None);
     Body::new(kind, [("in_reply_to", id)])
 }
@@ -199,7 +200,7 @@ struct Node {
     disk: Rc<Entries>,
     timers: BTreeMap<Label, Instant>,
     /// Messages from other nodes that arrived before `on_start`; none once it has run.
-    early: Option<Vec<(String, Body)>>,
+    early_messages: Option<Vec<(String, Body)>>,
 }
 
 fn names(names: Option<&Datum>) -> Vec<Label> {
@@ -220,7 +221,7 @@ impl Node {
             _ => "n1".into(),
         };
         let all = names(init.get("node_ids"));
-        let place = all.iter().position(|other| *other == name);
+        let index = all.iter().position(|other| *other == name);
         Self {
             neighbours: all
                 .iter()
@@ -228,21 +229,21 @@ impl Node {
                 .cloned()
                 .collect(),
             // Each node has its own stream of random numbers.
-            handlers: Handlers::new(place.unwrap_or(0) as u32, Time::ZERO),
+            handlers: Handlers::new(index.unwrap_or(0) as u32, Time::ZERO),
             name,
             all,
             started: Instant::now(),
             disk: Rc::default(),
             timers: BTreeMap::new(),
-            early: Some(Vec::new()),
+            early_messages: Some(Vec::new()),
         }
     }
 
     /// Runs `on_start`, unless it has run, and delivers the messages that waited for it.
     fn start(&mut self, program: &dyn Program, out: &mut dyn Write) -> Result<(), Failure> {
-        if let Some(early) = self.early.take() {
+        if let Some(early_messages) = self.early_messages.take() {
             self.call(program, ON_START, None, out)?;
-            for (from, body) in early {
+            for (from, body) in early_messages {
                 self.receive(program, from, body, out)?;
             }
         }
@@ -258,11 +259,11 @@ impl Node {
     ) -> Result<(), Failure> {
         // Hold back messages from other nodes, which may get their topology before this one.
         // Clients need no such care, since they begin only after every node has its topology.
-        if let Some(early) = &mut self.early
+        if let Some(early_messages) = &mut self.early_messages
             && self.all.iter().any(|node| **node == *from)
             && self.started.elapsed() < TOPOLOGY_WAIT
         {
-            early.push((from, body));
+            early_messages.push((from, body));
             return Ok(());
         }
         self.start(program, out)?;
@@ -276,16 +277,16 @@ impl Node {
     }
 
     /// Reads this node's neighbours from a `topology` message.
-    fn connect(&mut self, topology: &Body) {
+    fn set_topology(&mut self, topology: &Body) {
         if let Some(Datum::Dict(topology)) = topology.get("topology") {
-            let own = Datum::Text(self.name.to_string());
-            let found = topology.iter().find(|(name, _)| *name == own);
+            let own_name = Datum::Text(self.name.to_string());
+            let found = topology.iter().find(|(name, _)| *name == own_name);
             self.neighbours = names(found.map(|(_, neighbours)| neighbours));
         }
     }
 
     fn next_timer(&self) -> Option<Instant> {
-        match self.early {
+        match self.early_messages {
             Some(_) => Some(self.started + TOPOLOGY_WAIT),
             None => self.timers.values().min().copied(),
         }
@@ -305,8 +306,8 @@ impl Node {
             // An earlier timer's handler may have cancelled or restarted this timer.
             if self.timers.get(&name) == Some(&at) {
                 self.timers.remove(&name);
-                let about = || Datum::Text(name.to_string());
-                self.call(program, ON_TIMER, Some(&about), out)?;
+                let argument = || Datum::Text(name.to_string());
+                self.call(program, ON_TIMER, Some(&argument), out)?;
             }
         }
         Ok(())
@@ -316,19 +317,19 @@ impl Node {
         &mut self,
         program: &dyn Program,
         function: &'static str,
-        about: Option<&dyn Fn() -> Datum>,
+        argument: Option<&dyn Fn() -> Datum>,
         out: &mut dyn Write,
     ) -> Result<(), Failure> {
         let clock = self.started.elapsed().as_nanos() as u64;
-        let around = Surroundings {
+        let surroundings = Surroundings {
             name: self.name.clone(),
             all: &self.all,
             neighbours: &self.neighbours,
             clock: Time::from_nanos(clock),
         };
-        let effects = self
-            .handlers
-            .call(program, function, &around, about, &mut self.disk);
+        let effects =
+            self.handlers
+                .call(program, function, &surroundings, argument, &mut self.disk);
         for effect in effects {
             match effect {
                 Effect::Send(to, body) => self.send(&to, &body, out)?,
@@ -391,8 +392,8 @@ fn value(datum: &Datum) -> Value {
         Datum::Text(text) => json!(text),
         Datum::List(items) => items.iter().map(value).collect(),
         Datum::Dict(entries) => {
-            let entry = |(name, held): &(Datum, Datum)| match name {
-                Datum::Text(name) => Some((name.clone(), value(held))),
+            let entry = |(name, item): &(Datum, Datum)| match name {
+                Datum::Text(name) => Some((name.clone(), value(item))),
                 _ => None,
             };
             Value::Object(entries.iter().filter_map(entry).collect())

@@ -7,8 +7,8 @@ use std::thread;
 /// Does some numbered jobs on several threads, and returns their results in order.
 ///
 /// # Errors
-/// That of the first job that fails. Jobs begin in order, so it is the same on any number of
-/// threads.
+/// Returns the error of the lowest-numbered job that fails. Jobs begin in order, so the error is
+/// the same on any number of threads.
 pub fn in_parallel<T: Send, E: Send>(
     count: usize,
     threads: usize,

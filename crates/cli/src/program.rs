@@ -22,7 +22,7 @@ pub const TIME_MAX: Duration = Duration::from_secs(10);
 const TIME_VARIABLE: &str = "FAULTLINE_TIME_LIMIT";
 /// The name in messages of a program that came with a link or a run file.
 pub const UNNAMED: &str = "program";
-/// The usual way to stay within a limit.
+/// The usual suggestion in the error for an exceeded limit.
 const SHORTER_RUN: &str = "a shorter run (--until) or a lighter workload";
 /// An environment variable that names a program's file, in whose loops the engine will panic.
 const PANIC_FOR_TESTS: &str = "FAULTLINE_TEST_PANIC";
@@ -93,17 +93,17 @@ pub fn start<R>(
     start_suggesting(run, name, SHORTER_RUN, work)
 }
 
-/// Like [`start`], but if a limit is exceeded, the error suggests `lighter` instead of a shorter
+/// Like [`start`], but if a limit is exceeded, the error suggests `suggestion` instead of a shorter
 /// run.
 pub fn start_suggesting<R>(
     run: &RecordingRequest,
     name: &str,
-    lighter: &str,
+    suggestion: &str,
     work: impl FnOnce(&mut Lab) -> R,
 ) -> Result<R, Failure> {
-    let name = name_in(run, name);
-    let done = timed_engine(name)?.start_or_diagnose(run, work);
-    done.map_err(|diagnosis| refusal(&diagnosis, run, name, lighter))
+    let name = display_name(run, name);
+    let result = timed_engine(name)?.start_or_diagnose(run, work);
+    result.map_err(|diagnosis| refusal(&diagnosis, run, name, suggestion))
 }
 
 /// Records a program's behaviour throughout a run. If it fails, its output goes to standard error.
@@ -111,10 +111,10 @@ pub fn start_suggesting<R>(
 /// # Errors
 /// The program's error: `name:line:column: message`.
 pub fn record(recording: &RecordingRequest, name: &str) -> Result<Recorded, Failure> {
-    let name = name_in(recording, name);
+    let name = display_name(recording, name);
     let recorded = timed_engine(name)?.record_or_diagnose(recording);
     recorded.map_err(|diagnosis| {
-        if !outgrew_protocol(diagnosis.cause, recording) {
+        if !is_protocol_over_limit(diagnosis.cause, recording) {
             explain(&diagnosis.error, &recording.code, name);
         }
         refusal(&diagnosis, recording, name, SHORTER_RUN)
@@ -126,7 +126,7 @@ fn is_protocol(run: &RecordingRequest) -> bool {
     !run.protocol.is_empty() && run.code == run.protocol
 }
 
-fn name_in<'a>(run: &RecordingRequest, name: &'a str) -> &'a str {
+fn display_name<'a>(run: &RecordingRequest, name: &'a str) -> &'a str {
     if name == UNNAMED && is_protocol(run) {
         protocol::FILE
     } else {
@@ -136,14 +136,14 @@ fn name_in<'a>(run: &RecordingRequest, name: &'a str) -> &'a str {
 
 /// Whether the lesson's own protocol reached a limit only because the run is long, in which case no
 /// line is to blame.
-fn outgrew_protocol(cause: ErrorCause, run: &RecordingRequest) -> bool {
+fn is_protocol_over_limit(cause: ErrorCause, run: &RecordingRequest) -> bool {
     is_protocol(run) && Exceeded::of(cause).is_some()
 }
 
-fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str, lighter: &str) -> Failure {
-    let fault = &diagnosis.error;
+fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str, suggestion: &str) -> Failure {
+    let error = &diagnosis.error;
     if diagnosis.missing_parameter == Some(fallback::SERVICES) {
-        return Failure::NeedsServices(format!("{name}:{fault}"));
+        return Failure::NeedsServices(format!("{name}:{error}"));
     }
     let Some(limit) = Exceeded::of(diagnosis.cause) else {
         return failure(diagnosis, name);
@@ -152,11 +152,11 @@ fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str, lighter: &
         Exceeded::Time => format!(", or allow more time, as in {TIME_VARIABLE}=5m"),
         _ => String::new(),
     };
-    let advice = format!("Try {lighter}{remedy}");
+    let advice = format!("Try {suggestion}{remedy}");
     Failure::Refused(match limit {
         _ if is_protocol(run) => format!("{name}: this run reached the {limit}. {advice}"),
-        Exceeded::Memory => format!("{name}:{fault}"),
-        _ => format!("{name}:{fault}. {advice}"),
+        Exceeded::Memory => format!("{name}:{error}"),
+        _ => format!("{name}:{error}. {advice}"),
     })
 }
 
@@ -169,13 +169,13 @@ fn failure(diagnosis: &Diagnosis, name: &str) -> Failure {
 }
 
 /// Writes a failed program's output to standard error, with a traceback if it has several frames.
-pub fn explain(fault: &ProgramError, code: &str, name: &str) {
-    fault.printed.iter().for_each(|line| say(line));
-    if fault.traceback.len() < 2 {
+pub fn explain(error: &ProgramError, code: &str, name: &str) {
+    error.printed.iter().for_each(|line| say(line));
+    if error.traceback.len() < 2 {
         return;
     }
     say("Traceback (most recent call last):");
-    for StackFrame { function, line } in &fault.traceback {
+    for StackFrame { function, line } in &error.traceback {
         let text = code.lines().nth(line.saturating_sub(1) as usize);
         say(&one_line(&format!(
             "  File \"{name}\", line {line}, in {function}"
@@ -194,7 +194,7 @@ pub fn engine(name: &str) -> Python<'_> {
         systems: registry(),
         name,
         limits: Limits {
-            clock: broken_clock(name),
+            clock: panicking_test_clock(name),
             ..Limits::default()
         },
         progress: &|_| {},
@@ -208,8 +208,8 @@ pub fn timed_engine(name: &str) -> Result<Python<'_>, Failure> {
     // Start timing at the first reading of the clock, so that waiting for runs on other threads
     // does not count against this program.
     let start = OnceCell::new();
-    let is_up = move || start.get_or_init(Instant::now).elapsed() >= limit;
-    engine.limits.clock.get_or_insert(Rc::new(is_up));
+    let is_time_up = move || start.get_or_init(Instant::now).elapsed() >= limit;
+    engine.limits.clock.get_or_insert(Rc::new(is_time_up));
     Ok(engine)
 }
 
@@ -224,7 +224,7 @@ fn time_limit() -> Result<Duration, Failure> {
 }
 
 /// A clock that panics when the engine reads it, if a test has asked for that.
-pub fn broken_clock(name: &str) -> Option<Rc<dyn Fn() -> bool>> {
-    let is_asked_for = std::env::var(PANIC_FOR_TESTS).is_ok_and(|file| file == name);
-    is_asked_for.then(|| Rc::new(|| -> bool { panic!("{PANIC_FOR_TESTS} is set") }) as _)
+pub fn panicking_test_clock(name: &str) -> Option<Rc<dyn Fn() -> bool>> {
+    let is_requested = std::env::var(PANIC_FOR_TESTS).is_ok_and(|file| file == name);
+    is_requested.then(|| Rc::new(|| -> bool { panic!("{PANIC_FOR_TESTS} is set") }) as _)
 }

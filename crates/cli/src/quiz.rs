@@ -21,7 +21,7 @@ use faultline_systems::text::pluralise;
 use crate::course::{LessonsFolder, lesson_named};
 use crate::failure::{Failure, say};
 use crate::grade::destination;
-use pool::{Order, Pool};
+use pool::{Pool, PoolSettings};
 
 /// The most problems in a quiz, which is assembled in memory with a picture for each problem.
 const MAX_PROBLEMS: usize = 5_000;
@@ -88,7 +88,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     let (course, sources) = args.lessons.course_and_sources()?;
     args.lessons.warn_of_stray_edits();
-    let order = Order {
+    let settings = PoolSettings {
         variants: args.variants.into(),
         seed: args.seed,
         site: args.site.as_ref().map_or("", SiteAddress::as_str),
@@ -98,7 +98,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let kinds: Vec<_> = (topics.iter())
         .flat_map(|topic| topic.kinds.iter().map(move |kind| (topic, kind)))
         .collect();
-    let count = kinds.len() * order.variants;
+    let count = kinds.len() * settings.variants;
     if count > MAX_PROBLEMS {
         return Err(Failure::Refused(format!(
             "--variants: {} kinds would make {count} problems, but the limit is {MAX_PROBLEMS}; \
@@ -109,7 +109,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     let quiz = Quiz {
         seed: args.seed,
-        pools: order.fill(&kinds)?,
+        pools: settings.generate_pools(&kinds)?,
     };
     let mut bytes = Vec::new();
     match args.format {
@@ -135,17 +135,17 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 }
 
 fn topics_of(slugs: &[String], course: &Course, files: &Files) -> Result<Vec<Topic>, Failure> {
-    let topic = |(place, slug): (usize, &String)| {
-        if slugs[..place].contains(slug) {
+    let topic = |(index, slug): (usize, &String)| {
+        if slugs[..index].contains(slug) {
             return Err(Failure::Refused(format!("{slug} is named twice")));
         }
         let lesson = lesson_named(course, slug)?;
-        practice_of(files, lesson).ok_or_else(|| no_problems(slug, course, files))
+        practice_of(files, lesson).ok_or_else(|| no_problems_error(slug, course, files))
     };
     slugs.iter().enumerate().map(topic).collect()
 }
 
-fn no_problems(slug: &str, course: &Course, files: &Files) -> Failure {
+fn no_problems_error(slug: &str, course: &Course, files: &Files) -> Failure {
     let topics = course.lessons.iter();
     let topics = topics.filter_map(|lesson| practice_of(files, lesson));
     let slugs: Vec<_> = topics.map(|topic| topic.lesson).collect();
@@ -157,15 +157,15 @@ fn no_problems(slug: &str, course: &Course, files: &Files) -> Failure {
     Failure::Refused(format!("{slug} has no practice problems; {advice}"))
 }
 
-/// The input of every format.
+/// A generated quiz, from which every output format is written.
 struct Quiz {
     seed: u64,
-    /// At least one, all of the same size.
+    /// A pool for each kind of problem. There is at least one, and all have the same size.
     pools: Vec<Pool>,
 }
 
 impl Quiz {
-    /// The titles of its lessons.
+    /// The titles of the quiz's lessons, joined into one line.
     fn topics(&self) -> String {
         let lessons = (self.pools).chunk_by(|left, right| left.lesson == right.lesson);
         let titles: Vec<_> = lessons.map(|pools| &*pools[0].topic).collect();

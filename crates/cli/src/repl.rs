@@ -19,7 +19,7 @@ use rustyline::{Context, Editor, Helper};
 
 use crate::course::{LessonsFolder, run_named};
 use crate::design::DesignFile;
-use crate::execute::{execute, go_on};
+use crate::execute::{advance_to_cursor, execute};
 use crate::failure::Failure;
 use crate::program::UNNAMED;
 
@@ -41,12 +41,12 @@ pub struct Args {
 }
 
 /// The virtual time that typing a line takes, and the step between two polls for its response.
-const TYPING: Span = Span::from_secs(1);
-const STEP: Span = Span::from_millis(10);
+const LINE_DURATION: Span = Span::from_secs(1);
+const POLL_INTERVAL: Span = Span::from_millis(10);
 /// The interval between redraws of a command that runs until it is interrupted.
-const REFRESH: Duration = Duration::from_millis(100);
-/// Ctrl+C was pressed.
-static STOP: AtomicBool = AtomicBool::new(false);
+const REFRESH_INTERVAL: Duration = Duration::from_millis(100);
+/// Set when Ctrl+C is pressed.
+static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 /// The seed for a system that is opened without a lesson.
 const SEED: u64 = 1;
 
@@ -66,7 +66,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         course,
     };
     if terminal.is_interactive {
-        let handler = ctrlc::set_handler(|| STOP.store(true, Ordering::Relaxed));
+        let handler = ctrlc::set_handler(|| INTERRUPTED.store(true, Ordering::Relaxed));
         handler.map_err(|error| Failure::Failed(error.to_string()))?;
         terminal.read_interactively(out)?;
     } else {
@@ -92,11 +92,11 @@ impl Terminal {
     /// Reads lines interactively, with editing, completion and history.
     fn read_interactively(&mut self, out: &mut dyn Write) -> Result<(), Failure> {
         let failed = |error: ReadlineError| Failure::Failed(error.to_string());
-        let mut editor: Editor<Words, DefaultHistory> = Editor::new().map_err(failed)?;
+        let mut editor: Editor<WordCompleter, DefaultHistory> = Editor::new().map_err(failed)?;
         writeln!(out, "Type help to list the commands, or exit to quit.")?;
         loop {
             out.flush()?;
-            editor.set_helper(Some(Words(Completion::of(&self.session))));
+            editor.set_helper(Some(WordCompleter(Completion::of(&self.session))));
             let now = readable(self.session.now());
             let prompt = if self.console.is_within_line() {
                 "> ".to_owned()
@@ -105,7 +105,7 @@ impl Terminal {
             };
             match editor.readline(&prompt) {
                 Ok(line) => {
-                    // Without a history the terminal works all the same.
+                    // An error is ignored, because the terminal also works without a history.
                     let _ = editor.add_history_entry(&line);
                     if !self.paste(&line, out)? {
                         return Ok(());
@@ -140,39 +140,39 @@ impl Terminal {
             "" if !self.console.is_within_line() => return Ok(true),
             _ => {}
         }
-        let mut begun = self.session.now();
+        let mut started_at = self.session.now();
         self.console.enter(&format!("{line}\n"));
-        let mut shown = String::new();
+        let mut displayed = String::new();
         loop {
             self.console.turn(&mut self.session, &self.course);
             let entry = self.console.entries().last();
             if let Some(name) = entry.and_then(|entry| entry.lesson.as_deref()) {
                 let run = run_named(&self.course, name, SEED)?;
                 self.session = execute(&self.course, run, UNNAMED)?;
-                begun = self.session.now();
+                started_at = self.session.now();
                 continue;
             }
             // A guide's command that creates a cluster replaces the run, which may move the cursor
             // back.
-            begun = begun.min(self.session.now());
-            let went = self.session.now().since(begun);
-            if !self.console.is_busy() && went >= TYPING {
+            started_at = started_at.min(self.session.now());
+            let elapsed = self.session.now().since(started_at);
+            if !self.console.is_busy() && elapsed >= LINE_DURATION {
                 break;
             }
-            if went > TYPING && self.is_interactive {
+            if elapsed > LINE_DURATION && self.is_interactive {
                 // A command that keeps running proceeds in real time, until Ctrl+C.
-                self.show(&mut shown, out)?;
-                std::thread::sleep(REFRESH);
-                if STOP.swap(false, Ordering::Relaxed) {
+                self.show(&mut displayed, out)?;
+                std::thread::sleep(REFRESH_INTERVAL);
+                if INTERRUPTED.swap(false, Ordering::Relaxed) {
                     self.console.interrupt(&mut self.session);
                 }
-                self.advance(Span::from_millis(REFRESH.as_millis() as u64))?;
+                self.advance(Span::from_millis(REFRESH_INTERVAL.as_millis() as u64))?;
             } else {
-                self.advance(STEP)?;
+                self.advance(POLL_INTERVAL)?;
             }
         }
         if !self.console.is_within_line() {
-            self.show(&mut shown, out)?;
+            self.show(&mut displayed, out)?;
         }
         Ok(true)
     }
@@ -185,30 +185,30 @@ impl Terminal {
         self.session.seek(next, u64::MAX);
         // The console reads nothing until a learner's program is recorded to the timeline's end.
         let end = self.session.end();
-        go_on(&mut self.session, end, UNNAMED)
+        advance_to_cursor(&mut self.session, end, UNNAMED)
     }
 
     /// Prints the latest response, replacing the part of it that is already shown.
-    fn show(&self, shown: &mut String, out: &mut dyn Write) -> Result<(), Failure> {
+    fn show(&self, displayed: &mut String, out: &mut dyn Write) -> Result<(), Failure> {
         let entry = self.console.entries().last();
         let text = entry.map_or("", |entry| &entry.text);
-        if !text.is_empty() && text != shown {
-            if !shown.is_empty() {
+        if !text.is_empty() && text != displayed {
+            if !displayed.is_empty() {
                 // Moves the cursor up over the lines shown, and clears everything below.
-                write!(out, "\r\x1b[{}A\x1b[J", shown.lines().count())?;
+                write!(out, "\r\x1b[{}A\x1b[J", displayed.lines().count())?;
             }
             writeln!(out, "{text}")?;
             out.flush()?;
-            *shown = text.to_owned();
+            *displayed = text.to_owned();
         }
         Ok(())
     }
 }
 
 /// Completes the last word of a line.
-struct Words(Completion);
+struct WordCompleter(Completion);
 
-impl Completer for Words {
+impl Completer for WordCompleter {
     type Candidate = String;
 
     fn complete(
@@ -222,9 +222,9 @@ impl Completer for Words {
     }
 }
 
-impl Helper for Words {}
-impl Highlighter for Words {}
-impl Hinter for Words {
+impl Helper for WordCompleter {}
+impl Highlighter for WordCompleter {}
+impl Hinter for WordCompleter {
     type Hint = String;
 }
-impl Validator for Words {}
+impl Validator for WordCompleter {}

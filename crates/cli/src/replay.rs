@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use faultline_course::Course;
 
 use crate::course::LessonsFolder;
-use crate::execute::{execute, note_what_did_nothing, warn_if_different};
+use crate::execute::{execute, note_ineffective_inputs, warn_if_different};
 use crate::failure::Failure;
 use crate::output::{self, Format, Sampling};
 use crate::program;
@@ -29,7 +29,7 @@ pub struct Args {
     /// by the web app or `--format run`, a text file containing a link, a story's link or zip file,
     /// a run.faultline from `faultline test`, or - for standard input.
     #[arg(value_name = "LINK_OR_FILE", allow_hyphen_values = true)]
-    kept: String,
+    source: String,
     /// For a story, the step to replay, counting from 1; defaults to the last.
     #[arg(long, value_name = "NUMBER")]
     step: Option<usize>,
@@ -47,7 +47,7 @@ pub struct Args {
 impl Args {
     /// Repeats a recorded test, if a program was given.
     pub fn rerun(&self) -> Option<ExitCode> {
-        self.rerun.perform(&self.kept)
+        self.rerun.perform(&self.source)
     }
 }
 
@@ -62,9 +62,9 @@ Examples:
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     args.sampling.check(args.format)?;
-    let (session, fingerprint) = if !is_recording(&args.kept) {
-        let saved = Source::read(&args.kept, &args.lessons)?.run(args.step, &args.lessons)?;
-        args.lessons.provide(&saved.run)?;
+    let (session, fingerprint) = if !is_recording(&args.source) {
+        let saved = Source::read(&args.source, &args.lessons)?.run(args.step, &args.lessons)?;
+        args.lessons.install_protocols(&saved.run)?;
         let session = execute(&Course::default(), saved.run, program::UNNAMED)?;
         (session, saved.fingerprint)
     } else if args.step.is_some() {
@@ -73,9 +73,9 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         let why = "--format run: a run file cannot hold what the nodes wrote; share the recording";
         return Err(Failure::refused(why));
     } else {
-        play(&args.kept)?
+        play(&args.source)?
     };
-    note_what_did_nothing(&session);
+    note_ineffective_inputs(&session);
     let mismatch = warn_if_different(&session, fingerprint);
     output::write(&session, mismatch, args.format, &args.sampling, out)?;
     Ok(ExitCode::SUCCESS)

@@ -11,7 +11,7 @@ use faultline_systems::find;
 
 use crate::course::{LessonsFolder, run_named, suite_of};
 use crate::design::{DesignFile, refuse_as_system};
-use crate::execute::{execute, note_what_did_nothing, warn_if_different};
+use crate::execute::{execute, note_ineffective_inputs, warn_if_different};
 use crate::failure::{Failure, say};
 use crate::keys::{self, KeysFile};
 use crate::output::{self, Format, Plain, Sampling};
@@ -53,7 +53,8 @@ pub struct Args {
     lessons: LessonsFolder,
 }
 
-// The flags that say which run is meant, which `sweep` shares. A doc comment would end up in --help.
+// The flags that choose the run, which `sweep` shares. This is not a doc comment, because clap
+// would show that in --help.
 #[derive(clap::Args)]
 pub struct Setup {
     /// A system or a lesson (see `faultline list`), or a run file saved by the web app or `--format
@@ -85,10 +86,10 @@ pub struct Setup {
 /// The run that the flags describe.
 pub struct Prepared {
     pub run: Run,
-    /// Its program's name in messages.
+    /// The program's name in messages.
     pub program: String,
     course: Course,
-    /// The file that it started from.
+    /// The run file that the run is based on, if any.
     file: Option<SavedRun>,
 }
 
@@ -104,10 +105,10 @@ impl Setup {
             None => lessons.course_for(&self.of)?,
         };
         let mut run = run_of(self, file.clone().map(|saved| saved.run), &course)?;
-        let mut named = program::UNNAMED.to_owned();
+        let mut program_name = program::UNNAMED.to_owned();
         if let Some(path) = &self.code {
             run.code = program::read(path)?;
-            named = program::name(path);
+            program_name = program::name(path);
             program::select(&mut run, &course, &self.set);
         }
         if self.of == "lab" {
@@ -115,7 +116,7 @@ impl Setup {
         }
         Ok(Prepared {
             run,
-            program: named,
+            program: program_name,
             course,
             file,
         })
@@ -162,7 +163,7 @@ fn perform(
 ) -> Result<ExitCode, Failure> {
     let exit_code = |has_passed: bool| ExitCode::from(u8::from(args.exit_code && !has_passed));
     let course = &prepared.course;
-    let named = &prepared.program;
+    let program_name = &prepared.program;
     let file = prepared.file.clone();
     if let Some(seeds) = args.seeds {
         let format = match args.format {
@@ -174,27 +175,28 @@ fn perform(
                 ));
             }
         };
-        return seeds::command(course, &run, named, seeds, format, out).map(exit_code);
+        return seeds::command(course, &run, program_name, seeds, format, out).map(exit_code);
     }
     // The saved fingerprint says nothing about a run that the flags have changed.
     let expected = file
         .filter(|saved| saved.run == run && !args.setup.keys.is_given())
         .and_then(|saved| saved.fingerprint);
-    let session = execute(course, run, named)?;
+    let session = execute(course, run, program_name)?;
     let mismatch = warn_if_different(&session, expected);
-    note_what_did_nothing(&session);
+    note_ineffective_inputs(&session);
     if args.link {
         let address = Address::of_saved(&session.saved(), false).map_err(Failure::refused)?;
         writeln!(out, "{address}")?;
     } else {
         output::write(&session, mismatch, args.format, &args.sampling, out)?;
     }
-    let is_read = matches!(args.format, Format::Text) && !args.link;
-    let Some(suite) = exercise(&args.setup, course).filter(|_| is_read || args.exit_code) else {
+    let is_text_output = matches!(args.format, Format::Text) && !args.link;
+    let Some(suite) = exercise(&args.setup, course).filter(|_| is_text_output || args.exit_code)
+    else {
         return Ok(exit_code(verdict::has_passed(&session)));
     };
-    let report = verdict::test(suite, session.code(), named)?;
-    if is_read {
+    let report = verdict::test(suite, session.code(), program_name)?;
+    if is_text_output {
         verdict::write(&report, &args.setup.of, out)?;
     }
     Ok(exit_code(report.verdict == Verdict::Passed))
@@ -202,20 +204,24 @@ fn perform(
 
 /// The suite that `run LESSON --code FILE` should also test; none if other flags change the run.
 fn exercise(args: &Setup, course: &Course) -> Option<Suite> {
-    let is_own_run = !args.set.is_empty()
+    let is_customised = !args.set.is_empty()
         || !args.at.is_empty()
         || args.seed.is_some()
         || args.until.is_some()
         || args.keys.is_given();
     let lesson = course.lesson(&args.of);
-    suite_of(lesson.filter(|_| args.code.is_some() && !is_own_run)?, None).ok()
+    suite_of(
+        lesson.filter(|_| args.code.is_some() && !is_customised)?,
+        None,
+    )
+    .ok()
 }
 
 /// Loads a run file and drops its default-valued parameters, which would override a preset chosen
 /// with --set.
 fn saved_run(file: &str, lessons: &LessonsFolder) -> Result<SavedRun, Failure> {
     let mut saved = Source::read(file, lessons)?.run(None, lessons)?;
-    lessons.provide(&saved.run)?;
+    lessons.install_protocols(&saved.run)?;
     // A file without a fingerprint has only the parameters that somebody set on purpose.
     if let Some(system) = find(&saved.run.system).filter(|_| saved.fingerprint.is_some()) {
         saved.run = saved.run.with_fewest_params(system);
@@ -226,7 +232,7 @@ fn saved_run(file: &str, lessons: &LessonsFolder) -> Result<SavedRun, Failure> {
 /// The run that the flags describe, starting from a file's run if there is one.
 fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failure> {
     let is_lesson = file.is_none() && course.lesson(&args.of).is_some();
-    let has_own_end = file.is_some() || args.until.is_some();
+    let has_explicit_end = file.is_some() || args.until.is_some();
     let mut run = match file {
         Some(run) => run,
         None => {
@@ -243,7 +249,7 @@ fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failu
         run.at = until.as_nanos();
         run.steps = 0;
     }
-    let authored = run.clone();
+    let original = run.clone();
     args.design.apply(&mut run, &args.set)?;
     run.seed = args.seed.unwrap_or(run.seed);
     // A user who also names a node, such as the slow server, has laid out the cluster themselves.
@@ -251,14 +257,14 @@ fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failu
     if is_lesson
         && !names_node
         && let Some(system) = find(&run.system)
-        && let Some(notice) = fit_to_cluster(system, &authored, &mut run).notice()
+        && let Some(notice) = fit_to_cluster(system, &original, &mut run).notice()
     {
         say(&format!("note: {notice}"));
     }
     if args.set.iter().any(|(name, _)| name == keys::COUNT) {
         args.keys.refuse_counting("--set keys")?;
     }
-    args.keys.apply(&mut run, !has_own_end)?;
+    args.keys.apply(&mut run, !has_explicit_end)?;
     schedule(&mut run, &args.at)?;
     Ok(run)
 }
@@ -282,8 +288,9 @@ pub fn schedule(run: &mut Run, pairs: &[String]) -> Result<(), Failure> {
 /// The default length of a run: its lesson's, or else its system's.
 fn duration(course: &Course, run: &Run) -> Span {
     let lesson = course.lesson(&run.lesson);
-    let own = lesson.and_then(|lesson| lesson.duration.parse().ok());
-    own.unwrap_or_else(|| find(&run.system).map_or(Span::ZERO, |system| system.duration))
+    let lesson_duration = lesson.and_then(|lesson| lesson.duration.parse().ok());
+    lesson_duration
+        .unwrap_or_else(|| find(&run.system).map_or(Span::ZERO, |system| system.duration))
 }
 
 pub fn setting(text: &str) -> Result<(String, String), String> {
@@ -311,7 +318,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn settings_are_split_at_the_first_sign() {
+    fn settings_are_split_at_the_first_equals_sign() {
         assert_eq!(setting("a=b=c"), Ok(("a".into(), "b=c".into())));
         assert_eq!(setting("a="), Ok(("a".into(), "".into())));
         assert!(setting("a").is_err());

@@ -25,14 +25,14 @@ pub const SEEDS_MAX: u64 = 100_000;
 /// A range of seeds, both ends included.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, Serialize)]
 pub struct Seeds {
-    /// The first.
+    /// The first seed.
     pub from: u64,
-    /// The last.
+    /// The last seed.
     pub to: u64,
 }
 
 impl Seeds {
-    /// How many; at most [`SEEDS_MAX`].
+    /// The number of seeds, which is at most [`SEEDS_MAX`].
     pub fn count(self) -> u64 {
         self.to - self.from + 1
     }
@@ -72,7 +72,7 @@ pub fn command(
     // Run the first seed before any thread starts, to catch the errors that every seed would have.
     let first = execute(course, with_seed(run, seeds.from), program)?;
     let system = first.system().name;
-    let heads: Vec<(String, Values, Vec<String>)> = (0..first.pane_count())
+    let pane_info: Vec<(String, Values, Vec<String>)> = (0..first.pane_count())
         .map(|pane| {
             (
                 first.pane_id(pane).to_owned(),
@@ -89,14 +89,14 @@ pub fn command(
         rayon::current_num_threads(),
         |index| {
             let session = execute(course, with_seed(run, seeds.from + index as u64), program)?;
-            progress.one_more();
+            progress.increment();
             Ok::<_, Failure>((SeedResult::of(&session), has_passed(&session)))
         },
     );
     progress.clear();
     let (samples, passed): (Vec<_>, Vec<_>) = samples?.into_iter().unzip();
 
-    let panes = heads
+    let panes = pane_info
         .into_iter()
         .enumerate()
         .map(|(index, (id, params, mut names))| {
@@ -139,27 +139,27 @@ fn with_seed(run: &Run, seed: u64) -> Run {
 /// A progress line on standard error, shown only if that is a terminal.
 pub struct Progress {
     total: u64,
-    what: &'static str,
+    unit: &'static str,
     done: AtomicU64,
     is_terminal_output: bool,
 }
 
 impl Progress {
-    pub fn new(total: u64, what: &'static str) -> Self {
+    pub fn new(total: u64, unit: &'static str) -> Self {
         Self {
             total,
-            what,
+            unit,
             done: AtomicU64::new(0),
             is_terminal_output: io::stderr().is_terminal(),
         }
     }
 
-    pub fn one_more(&self) {
+    pub fn increment(&self) {
         let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
         let every = (self.total / 100).max(1);
         if self.is_terminal_output && done.is_multiple_of(every) {
             // A failure to show progress is no reason to stop.
-            let _ = write!(io::stderr(), "\r{done} of {} {}", self.total, self.what);
+            let _ = write!(io::stderr(), "\r{done} of {} {}", self.total, self.unit);
         }
     }
 

@@ -16,11 +16,11 @@ use faultline_site::{Site, http};
 use faultline_systems::text::pluralise;
 
 use crate::failure::{Failure, one_line, say};
-use crate::site::{BUILDING, Builder, CourseArgs, Draft, Purpose, cache_beside, maker};
+use crate::site::{BUILDING, Builder, CourseArgs, Draft, Purpose, cache_for, maker};
 
 /// How often the folder is read. A course is small, and unlike change notifications, polling also
 /// works on network drives and in containers.
-const POLL: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The name of the step that the progress page shows after the page has been built.
 const PREPARING: &str = "Preparing the lessons";
@@ -57,7 +57,7 @@ struct Preview {
 }
 
 /// The built page and the cache, from which every version of the site is made.
-struct Basis {
+struct SiteBase {
     page: Site,
     cache: Arc<Cache>,
 }
@@ -87,19 +87,19 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     });
     writeln!(out, "The course is at http://{address}/ (Ctrl-C stops it)")?;
     out.flush()?;
-    let page = page.provide(&preview.live);
+    let page = page.get_or_build(&preview.live);
     let page = page.inspect_err(|_| thread::sleep(ERROR_GRACE))?;
-    let cache = Arc::new(cache_beside(&page));
-    let basis = Basis { page, cache };
+    let cache = Arc::new(cache_for(&page));
+    let base = SiteBase { page, cache };
     say(&format!("{PREPARING}\u{2026}"));
 
     let mut seen = None;
-    let mut linted = None;
+    let mut last_clean = None;
     loop {
         let selection = builder.select().map_err(|why| why.to_string());
         if seen.as_ref() != Some(&selection) {
             let problems = match &selection {
-                Ok(selection) => preview.update(&builder, &basis, selection, &mut linted),
+                Ok(selection) => preview.update(&builder, &base, selection, &mut last_clean),
                 Err(why) => vec![why.clone()],
             };
             problems.iter().for_each(|problem| say(&one_line(problem)));
@@ -110,7 +110,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             preview.live.say(problems.join("\n"));
             seen = Some(selection);
         }
-        thread::sleep(POLL);
+        thread::sleep(POLL_INTERVAL);
     }
 }
 
@@ -138,19 +138,19 @@ impl Preview {
     fn rebuild(
         &self,
         builder: &Builder,
-        basis: &Basis,
+        base: &SiteBase,
         selection: &Selection,
         course: Course,
     ) -> Result<(), Failure> {
-        let Draft { site, assembly } =
-            builder.draft(&basis.page, &basis.cache, selection, course)?;
+        let Draft { site, assembly } = builder.draft(&base.page, &base.cache, selection, course)?;
         for warning in assembly.warnings() {
             say(&one_line(&format!("warning: {warning}")));
         }
-        let cache = Arc::clone(&basis.cache);
+        let cache = Arc::clone(&base.cache);
         let live = Arc::clone(&self.live);
-        let site =
-            site.preview_with(move |name| live.making(name, || make(&assembly, &cache, name)));
+        let site = site.preview_with(move |name| {
+            live.making(name, || make_on_demand(&assembly, &cache, name))
+        });
         *self.site.write().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(site));
         self.live.say(String::new());
         self.live.reload();
@@ -158,26 +158,26 @@ impl Preview {
     }
 
     /// Rebuilds the site if the lessons compile, and returns their problems. Lints the lessons that
-    /// differ from `clean`, which is the first selection or the last one without problems.
+    /// differ from `last_clean`, which is the first selection or the last one without problems.
     fn update(
         &self,
         builder: &Builder,
-        basis: &Basis,
+        base: &SiteBase,
         selection: &Selection,
-        clean: &mut Option<Selection>,
+        last_clean: &mut Option<Selection>,
     ) -> Vec<String> {
-        let located = |builder: &Builder, faults: Vec<Diagnostic>| -> Vec<String> {
-            let faults = faults.iter();
-            faults
-                .map(|fault| builder.locate(selection, fault))
+        let locate_all = |builder: &Builder, diagnostics: Vec<Diagnostic>| -> Vec<String> {
+            let diagnostics = diagnostics.iter();
+            diagnostics
+                .map(|diagnostic| builder.locate(selection, diagnostic))
                 .collect()
         };
-        let clean = clean.get_or_insert_with(|| selection.clone());
+        let last_clean = last_clean.get_or_insert_with(|| selection.clone());
         let prepared = self.step(PREPARING, || {
             let course = selection
                 .compile()
-                .map_err(|faults| located(builder, faults))?;
-            (self.rebuild(builder, basis, selection, course)).map_err(|why| vec![why.to_string()])
+                .map_err(|diagnostics| locate_all(builder, diagnostics))?;
+            (self.rebuild(builder, base, selection, course)).map_err(|why| vec![why.to_string()])
         });
         if let Err(problems) = prepared {
             return problems;
@@ -185,26 +185,27 @@ impl Preview {
 
         let is_edited = |slug: &str| {
             let prefix = format!("{slug}/");
-            let [now, before] = [selection, clean].map(|version| {
+            let [now, before] = [selection, last_clean].map(|version| {
                 let files = version.files().iter();
                 files.filter(|(path, _)| path.starts_with(&prefix))
             });
             !selection.is_included(slug) && now.ne(before)
         };
-        let mut faults = selection.lint(&is_edited, Some(&faultline_tapes::engine()));
-        faults.extend(faultline_article::lint(selection));
-        if faults.is_empty() {
-            clean.clone_from(selection);
+        let mut diagnostics = selection.lint(&is_edited, Some(&faultline_tapes::engine()));
+        diagnostics.extend(faultline_article::lint(selection));
+        if diagnostics.is_empty() {
+            last_clean.clone_from(selection);
         }
-        located(builder, faults)
+        locate_all(builder, diagnostics)
     }
 }
 
 /// Makes a tape or an article, when a page asks for it.
-fn make(assembly: &Assembly, cache: &Cache, name: &str) -> Option<Vec<u8>> {
+fn make_on_demand(assembly: &Assembly, cache: &Cache, name: &str) -> Option<Vec<u8>> {
     // Run on the thread pool. Each request has a new thread, and a thread that has run Python never
     // frees its interpreter.
-    let made = rayon::scope(|_| assembly.make(name, maker(cache)));
-    made.inspect_err(|why| say(&one_line(&format!("warning: {why}"))))
+    let result = rayon::scope(|_| assembly.make(name, maker(cache)));
+    result
+        .inspect_err(|why| say(&one_line(&format!("warning: {why}"))))
         .ok()?
 }

@@ -16,7 +16,7 @@ use faultline_site::{SiteAddress, output};
 use faultline_systems::text::pluralise;
 use indicatif::ProgressBar;
 
-pub use builder::{Builder, CourseArgs, Draft, broker_fault, cache_beside, maker};
+pub use builder::{Builder, CourseArgs, Draft, broker_diagnostic, cache_for, maker};
 pub use cache::Purpose;
 pub use page::{BUILDING, Page};
 
@@ -60,13 +60,14 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         )));
     }
     let selection = builder.select()?;
-    let compiled = match broker_fault(&selection) {
-        Some(fault) => Err(vec![fault]),
+    let compiled = match broker_diagnostic(&selection) {
+        Some(diagnostic) => Err(vec![diagnostic]),
         None => selection.compile(),
     };
-    let course = compiled.map_err(|faults| {
-        (faults.iter()).for_each(|fault| say(&one_line(&builder.locate(&selection, fault))));
-        let problems = pluralise(faults.len(), "problem");
+    let course = compiled.map_err(|diagnostics| {
+        (diagnostics.iter())
+            .for_each(|diagnostic| say(&one_line(&builder.locate(&selection, diagnostic))));
+        let problems = pluralise(diagnostics.len(), "problem");
         Failure::Failed(format!("the lessons have {problems}; nothing was written"))
     })?;
     let unwritable = |why| Failure::Failed(format!("--out: {why}"));
@@ -74,16 +75,16 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         builder::require_lessons(&course)?;
         output::prepare(&args.out).map_err(unwritable)?;
     }
-    let mut page = page.provide(&Live::default())?;
+    let mut page = page.get_or_build(&Live::default())?;
     page::add_missing_source(&mut page)?;
     let spinner = ProgressBar::new_spinner().with_message("Running the lessons' programs");
     spinner.enable_steady_tick(Duration::from_millis(100));
-    let cache = cache_beside(&page);
+    let cache = cache_for(&page);
     let built = builder
         .draft(&page, &cache, &selection, course.clone())
         .map(|draft| {
-            let made = draft.assembly.complete(maker(&cache));
-            (draft, made)
+            let generated = draft.assembly.complete(maker(&cache));
+            (draft, generated)
         });
     spinner.finish_and_clear();
     let (Draft { mut site, assembly }, (files, failures)) = built?;

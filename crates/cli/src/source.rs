@@ -28,10 +28,10 @@ pub fn names_file(given: &str) -> bool {
         || given.contains(['.', '/', '\\']) && Path::new(given).is_file()
 }
 
-fn has_extension(given: &str, wanted: &str) -> bool {
+fn has_extension(given: &str, expected: &str) -> bool {
     Path::new(given)
         .extension()
-        .is_some_and(|extension| extension.eq_ignore_ascii_case(wanted))
+        .is_some_and(|extension| extension.eq_ignore_ascii_case(expected))
 }
 
 impl Source {
@@ -70,7 +70,7 @@ impl Source {
                 }
                 let address = Address::parse(&link).unwrap_or_default();
                 if address.edits().is_some() {
-                    let (course, _) = lessons.only(&link)?;
+                    let (course, _) = lessons.single_lesson_course(&link)?;
                     let lesson = &course.lessons[0];
                     let index = index_of(step, lesson.steps.len())?;
                     return Ok(lesson.moment(index).into());

@@ -12,7 +12,7 @@ use faultline_view::display::Size;
 use faultline_view::svg::escaped;
 
 use crate::course::LessonsFolder;
-use crate::execute::{execute, go_on};
+use crate::execute::{advance_to_cursor, execute};
 use crate::failure::Failure;
 use crate::lint::Engine;
 use crate::{handout, program};
@@ -43,7 +43,7 @@ const CSS: &str = "body{font:16px/1.5 sans-serif;margin:2em auto}h2{font-size:1.
     section{break-inside:avoid;margin:3em 0}.say{font:1.8em/1.3 serif}mark{background:#f0e442}";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let (course, sources) = args.lessons.only(&args.lesson)?;
+    let (course, sources) = args.lessons.single_lesson_course(&args.lesson)?;
     let lesson = &course.lessons[0];
     let goals = goals_of(sources.files(), lesson);
     let size = Size::new(args.width.into(), args.height.into());
@@ -58,9 +58,9 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
                     + &html::stage(&session, size)
             }
         };
-        body += &moment(step, &stage);
+        body += &step_html(step, &stage);
         if let Some(goal) = goals.iter().find(|goal| goal.id == step.id) {
-            body += &solved(&course, goal, size)?;
+            body += &solved_goal_html(&course, goal, size)?;
         }
         if step.by_code {
             let solution = lesson.solution(Some(step));
@@ -68,12 +68,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         }
         let play = session.take_step().map_err(Failure::refused)?;
         let end = session.end();
-        go_on(&mut session, end, program::UNNAMED)?;
+        advance_to_cursor(&mut session, end, program::UNNAMED)?;
         session.seek(session.now() + play, u64::MAX);
         session.finish_step();
     }
     for challenge in goals.iter().filter(|goal| goal.is_challenge()) {
-        body += &solved(&course, challenge, size)?;
+        body += &solved_goal_html(&course, challenge, size)?;
     }
     body += &closing_questions(&questions_of(sources.files(), lesson), true);
     let css = format!("{}{CSS}body{{max-width:{}px}}", handout::CSS, args.width);
@@ -82,7 +82,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 }
 
 /// A goal's texts, and the stage once its solution has been played.
-fn solved(course: &Course, goal: &Goal, size: Size) -> Result<String, Failure> {
+fn solved_goal_html(course: &Course, goal: &Goal, size: Size) -> Result<String, Failure> {
     let failed = |why| Failure::Failed(format!("goal {}: {why} (see faultline lint)", goal.id));
     let mut attempt = Headless::open(course, goal, &goal.start, Some(&Engine)).map_err(failed)?;
     let played = attempt.finish(&goal.solution, &mut |_| {});
@@ -117,11 +117,11 @@ fn solved(course: &Course, goal: &Goal, size: Size) -> Result<String, Failure> {
     ))
 }
 
-fn moment(step: &Step, stage: &str) -> String {
+fn step_html(step: &Step, stage: &str) -> String {
     let buttons = step.options.iter().chain([&step.action.label]);
-    let buttons = buttons.filter(|words| !words.is_empty());
+    let buttons = buttons.filter(|label| !label.is_empty());
     let buttons: Vec<_> = buttons
-        .map(|words| format!("[ {} ]", escaped(words)))
+        .map(|label| format!("[ {} ]", escaped(label)))
         .collect();
     format!(
         "<section class=storyboard>\n<h2>{}</h2>\n{stage}\n<p class=say>{}</p>\n<p><b>{}</b></p>\n<p>{}</p>\n{}\n</section>\n",

@@ -31,7 +31,7 @@ pub struct Args {
     setup: Setup,
     /// The parameter to vary, with a list (1,20,200) or an inclusive range (1..9, 10..90:20,
     /// 100ms..1s:100ms, 1..64:x2). A second --vary draws a line for each of its values.
-    #[arg(long, value_name = "NAME=VALUES", value_parser = varied)]
+    #[arg(long, value_name = "NAME=VALUES", value_parser = parse_vary)]
     vary: Vec<(String, String)>,
     /// The metric to plot. `faultline list <system>` shows the metrics.
     #[arg(long, value_name = "NAME")]
@@ -76,7 +76,7 @@ enum Format {
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     if let Some(step) = &args.step {
-        return perform(args, of_step(args, step)?, out);
+        return perform(args, request_from_step(args, step)?, out);
     }
     if args.link {
         args.setup.keys.refuse_saving("--link")?;
@@ -86,12 +86,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     let Prepared { run, program, .. } = args.setup.prepare(&args.lessons)?;
     crate::fallback::with_services(&args.setup.of, run, |run| {
-        perform(args, of_flags(args, run, program.clone())?, out)
+        perform(args, request_from_flags(args, run, program.clone())?, out)
     })
 }
 
-fn perform(args: &Args, asked: Asked, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let (system, mut plan, program) = asked;
+fn perform(args: &Args, request: SweepRequest, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    let (system, mut plan, program) = request;
     if let Some(seeds) = args.seeds {
         plan = plan.over_seeds(seeds.from, seeds.count());
     }
@@ -120,7 +120,7 @@ fn perform(args: &Args, asked: Asked, out: &mut dyn Write) -> Result<ExitCode, F
         )));
     }
     match args.format {
-        Format::Text => text(&curves, out)?,
+        Format::Text => write_text(&curves, out)?,
         Format::Csv => out.write_all(curves.csv().as_bytes())?,
         Format::Json => json::line(&curves.report(), out)?,
         Format::Svg => out.write_all(curves.svg().as_bytes())?,
@@ -129,11 +129,11 @@ fn perform(args: &Args, asked: Asked, out: &mut dyn Write) -> Result<ExitCode, F
 }
 
 /// A sweep with its system, and the name of its program in messages.
-type Asked = (&'static SystemInfo, Plan, String);
+type SweepRequest = (&'static SystemInfo, Plan, String);
 
-fn of_flags(args: &Args, run: Run, program: String) -> Result<Asked, Failure> {
+fn request_from_flags(args: &Args, run: Run, program: String) -> Result<SweepRequest, Failure> {
     let ((param, values), by) = match &args.vary[..] {
-        [] => return Err(missing("--vary NAME=VALUES", "parameters")),
+        [] => return Err(missing_flag("--vary NAME=VALUES", "parameters")),
         [x] => (x, None),
         [x, by] => (x, Some(by)),
         _ => {
@@ -152,7 +152,7 @@ fn of_flags(args: &Args, run: Run, program: String) -> Result<Asked, Failure> {
     let metric = args
         .metric
         .as_deref()
-        .ok_or_else(|| missing("--metric NAME", "metrics"))?;
+        .ok_or_else(|| missing_flag("--metric NAME", "metrics"))?;
     if system.takes_design() {
         // Validate the parameters first, or a mistake in --set would be reported against --vary.
         system.values(&run.params).map_err(Failure::refused)?;
@@ -165,13 +165,13 @@ fn of_flags(args: &Args, run: Run, program: String) -> Result<Asked, Failure> {
     Ok((system, plan, program))
 }
 
-fn missing(flag: &str, names: &str) -> Failure {
+fn missing_flag(flag: &str, names: &str) -> Failure {
     Failure::Refused(format!(
         "{flag} is required; `faultline list <system>` shows the {names}"
     ))
 }
 
-fn of_step(args: &Args, step: &str) -> Result<Asked, Failure> {
+fn request_from_step(args: &Args, step: &str) -> Result<SweepRequest, Failure> {
     let (course, sources) = args.lessons.course_with_lesson(&args.setup.of)?;
     let lesson = lesson_named(&course, &args.setup.of)?;
     let sweeps = sweeps_of(sources.files(), lesson);
@@ -192,7 +192,7 @@ fn of_step(args: &Args, step: &str) -> Result<Asked, Failure> {
     Ok((system, sweep.plan.clone(), UNNAMED.to_owned()))
 }
 
-fn text(curves: &Curves, out: &mut dyn Write) -> std::io::Result<()> {
+fn write_text(curves: &Curves, out: &mut dyn Write) -> std::io::Result<()> {
     let first = curves.run(0);
     let last = curves.run(curves.run_count() - 1);
     let seeds = match last.seed - first.seed {
@@ -211,7 +211,7 @@ fn text(curves: &Curves, out: &mut dyn Write) -> std::io::Result<()> {
     }
 }
 
-fn varied(text: &str) -> Result<(String, String), String> {
+fn parse_vary(text: &str) -> Result<(String, String), String> {
     let setting = crate::run::setting(text)
         .ok()
         .filter(|(_, values)| !values.is_empty());

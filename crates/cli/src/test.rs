@@ -60,7 +60,7 @@ fn perform(plan: &Plan) -> Result<u8, Stop> {
     }
 }
 
-/// Runs one seed after another. Like Jepsen, it stops at the first that is not valid.
+/// Runs one seed after another. Like Jepsen, it stops at the first seed whose result is not valid.
 fn in_real_time(plan: &Plan, executable: &Executable) -> Result<u8, Stop> {
     let mut runs = Vec::new();
     for seed in plan.seeds.from..=plan.seeds.to {
@@ -69,17 +69,18 @@ fn in_real_time(plan: &Plan, executable: &Executable) -> Result<u8, Stop> {
         let mut cluster = Processes::new(executable, &plan.program.args);
         let mut watcher = Watcher::new(plan, &store, &status);
         let mut outcome = faultline_nodes::run(&plan.with_seed(seed), &mut cluster, &mut watcher)?;
-        overload::allow_for(cluster.time_lost(), &mut outcome);
+        overload::withhold_if_overloaded(cluster.time_lost(), &mut outcome);
         // Only check for overload during the workload, since starting the nodes keeps any machine
-        // busy. A test that the program's mistake ended has no figures to doubt.
+        // busy. A test that ended early on a mistake in the program has no figures to warn about.
         let workload = outcome.workload.filter(|_| outcome.mistake.is_none());
         let overload = workload.and_then(|(start, _)| {
             overload::warning(cluster.time_lost(), &cluster.delays_since(start))
         });
         drop(cluster);
         let summary = outcome.summary();
-        let overload = overload
-            .map(|warning| overload::with_storm(warning, summary.messages_per_op, plan.nodes()));
+        let overload = overload.map(|warning| {
+            overload::with_storm_hint(warning, summary.messages_per_op, plan.nodes())
+        });
         runs.push(summary);
         let tested = Tested {
             outcome,

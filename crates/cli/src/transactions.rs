@@ -10,8 +10,8 @@ use crate::failure::Failure;
 use crate::history::Args;
 use crate::output::{Plain, json};
 
-/// Judges all histories of a file, within this time.
-pub fn judge(
+/// Checks all the histories in a file, sharing the time `budget` between them.
+pub fn check(
     histories: &[Transactions],
     budget: Duration,
     args: &Args,
@@ -19,10 +19,10 @@ pub fn judge(
 ) -> Result<ExitCode, Failure> {
     let end = Instant::now() + budget;
     let mut is_conclusive = true;
-    for (place, history) in histories.iter().enumerate() {
+    for (index, history) in histories.iter().enumerate() {
         // Time that one history does not use goes to the rest.
-        let left = end.saturating_duration_since(Instant::now());
-        let end = Instant::now() + left / (histories.len() - place) as u32;
+        let remaining = end.saturating_duration_since(Instant::now());
+        let end = Instant::now() + remaining / (histories.len() - index) as u32;
         let report = history.check(&mut || Instant::now() < end);
         is_conclusive &= !report.levels().contains(&None) && args.accepts(report.stats());
         match args.format {

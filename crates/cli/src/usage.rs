@@ -11,8 +11,8 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
     // clap names the subcommand that failed only in its usage text: "Usage: faultline run ...".
     let usage = error.get(ContextKind::Usage).map(ToString::to_string);
     let mut words = usage.as_deref().unwrap_or_default().split_whitespace();
-    let refusing = words.find_map(|word| command.find_subcommand(word));
-    let refusing = refusing.unwrap_or(command);
+    let failed_command = words.find_map(|word| command.find_subcommand(word));
+    let failed_command = failed_command.unwrap_or(command);
 
     let names = || {
         command
@@ -28,14 +28,14 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
         }
         ErrorKind::InvalidSubcommand => names().collect(),
         ErrorKind::UnknownArgument => {
-            let shown = refusing
+            let visible = failed_command
                 .get_arguments()
                 .filter(|argument| !argument.is_hide_set());
-            let options = shown.filter_map(clap::Arg::get_long);
+            let options = visible.filter_map(clap::Arg::get_long);
             options.map(|long| format!("--{long}")).collect()
         }
         ErrorKind::MissingRequiredArgument => {
-            let arguments = refusing.get_arguments();
+            let arguments = failed_command.get_arguments();
             let missing = error.get(ContextKind::InvalidArg).map(ToString::to_string);
             let missing = missing.unwrap_or_default();
             // When one option requires another, the required arguments may all be present.
@@ -46,7 +46,7 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
                     .any(|name| missing.contains(&format!("<{name}>")))
             };
             let required = arguments.filter(|argument| argument.is_required_set());
-            required.filter(is_missing).map(described).collect()
+            required.filter(is_missing).map(describe_allowed).collect()
         }
         _ => Vec::new(),
     };
@@ -63,7 +63,7 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
 }
 
 /// An argument's possible values if it has a fixed set, or else its help.
-fn described(argument: &clap::Arg) -> String {
+fn describe_allowed(argument: &clap::Arg) -> String {
     let values = argument.get_possible_values();
     if values.is_empty() {
         return argument

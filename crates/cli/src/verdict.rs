@@ -9,19 +9,20 @@ use faultline_systems::{Lab, PropertyState};
 use crate::failure::{Failure, one_line};
 use crate::program;
 
-/// Whether no property is violated in any pane, no run ended early, and no checker has withheld
-/// its approval.
+/// Whether a run passed: in every pane, no property is violated, the run did not end early, and no
+/// checker failed or was undecided.
 pub fn has_passed(session: &Session) -> bool {
     (0..session.pane_count()).all(|pane| is_clean(session.lab(pane)))
 }
 
 fn is_clean(lab: &Lab) -> bool {
     let readings = Readings::of(lab);
-    let is = |metric, value| readings.find(metric) == Some(Found::Number(value));
+    let metric_equals = |metric, value| readings.find(metric) == Some(Found::Number(value));
     let has_workload = readings.find("param.workload") != Some(Found::Text("none".to_owned()));
     let mut states = lab.properties().into_iter().map(|property| property.state);
-    let is_rejected =
-        has_workload && is("passed", 0.0) || is("undecided", 1.0) || lab.early_end().is_some();
+    let is_rejected = has_workload && metric_equals("passed", 0.0)
+        || metric_equals("undecided", 1.0)
+        || lab.early_end().is_some();
     !is_rejected && !states.any(|state| matches!(state, PropertyState::Violated { .. }))
 }
 

@@ -71,17 +71,17 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let keys_of = |lesson: &Lesson| answer_keys_of(sources.files(), lesson);
     for slug in &args.slugs {
         let lesson = lesson_named(&course, slug)?;
-        let mut own = keys_of(lesson);
-        own.retain(|key| args.step.as_ref().is_none_or(|id| *id == key.goal.id));
+        let mut lesson_keys = keys_of(lesson);
+        lesson_keys.retain(|key| args.step.as_ref().is_none_or(|id| *id == key.goal.id));
         // The studio runs no programs, so a lesson never has both briefs and exercises.
-        if !own.is_empty() {
-            keys.extend(own);
+        if !lesson_keys.is_empty() {
+            keys.extend(lesson_keys);
             continue;
         }
         // This also reports a lesson without exercises.
-        let asked = suite_of(lesson, args.step.as_deref())?;
-        let is_asked = |(_, suite): &(_, Suite)| args.step.is_none() || *suite == asked;
-        suites.extend(suites_of(lesson).filter(is_asked));
+        let requested = suite_of(lesson, args.step.as_deref())?;
+        let is_requested = |(_, suite): &(_, Suite)| args.step.is_none() || *suite == requested;
+        suites.extend(suites_of(lesson).filter(is_requested));
     }
     if args.slugs.is_empty() {
         suites.extend(course.lessons.iter().flat_map(suites_of));
@@ -125,7 +125,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 /// problem.
 type Finding = Result<String, String>;
 
-/// Returns how many of them are problems.
+/// Writes the findings, and returns how many of them are problems.
 fn write_findings(
     args: &Args,
     slug: &str,
@@ -184,10 +184,10 @@ fn try_specimens(args: &Args, lesson: &Lesson, suite: &Suite) -> Result<Vec<Find
     let results = runs.iter().zip(args.parallelism.run(&jobs)?);
     let findings = results.map(|((specimen, _), result)| {
         let Tested { report, .. } =
-            result.map_err(|why| format!("{}: {}", specimen.name, reason(why)))?;
+            result.map_err(|why| format!("{}: {}", specimen.name, abort_reason(why)))?;
         match specimen.problem(&report) {
             Some(problem) => Err(problem),
-            None => Ok(format!("{} {}", specimen.name, outcome(&report))),
+            None => Ok(format!("{} {}", specimen.name, describe_outcome(&report))),
         }
     });
     Ok(findings.collect())
@@ -204,36 +204,38 @@ fn try_mutants(args: &Args, lesson: &Lesson, suite: &Suite) -> Result<Vec<Findin
     // Skip lines that an earlier stage's solution also has, because that stage's suite tests them.
     let earlier = before.iter().rfind(|step| step.by_code);
     let earlier = earlier.map_or("", |step| lesson.solution(Some(step)));
-    let is_old = |line| earlier != solution && earlier.lines().any(|old| old.trim() == line);
-    let mut all = mutants(solution);
-    all.retain(|mutant| !is_old(line_of(mutant)));
+    let is_in_earlier_stage =
+        |line| earlier != solution && earlier.lines().any(|old| old.trim() == line);
+    let mut new_mutants = mutants(solution);
+    new_mutants.retain(|mutant| !is_in_earlier_stage(line_of(mutant)));
     let options = Options {
         fail_fast: true,
         ..Options::default()
     };
-    let jobs: Vec<_> = all
+    let jobs: Vec<_> = new_mutants
         .iter()
         .map(|mutant| job(suite, &mutant.code, options.clone()))
         .collect();
     let mut unused: Vec<&Harmless> = suite.harmless.iter().collect();
     let mut findings = Vec::new();
-    for (mutant, result) in all.iter().zip(args.parallelism.run(&jobs)?) {
+    for (mutant, result) in new_mutants.iter().zip(args.parallelism.run(&jobs)?) {
         let line = line_of(mutant);
         let change = &mutant.change;
         let name = format!(
             "the mutant at line {} (line = {line:?}, change = {change:?})",
             mutant.line
         );
-        let is_about = |harmless: &&Harmless| harmless.line == line && harmless.change == *change;
+        let matches_mutant =
+            |harmless: &&Harmless| harmless.line == line && harmless.change == *change;
         findings.push(match result {
             Ok(Tested { report, .. }) if report.verdict == Verdict::Failed => {
-                Ok(format!("{name} {}", outcome(&report)))
+                Ok(format!("{name} {}", describe_outcome(&report)))
             }
             Err(Aborted::Exceeded(why)) => Ok(format!("{name} fails: {why}")),
             Err(Aborted::Unfinished(why)) => Err(format!("{name}: {why}")),
             Ok(_) => {
-                unused.retain(|harmless| !is_about(harmless));
-                match suite.harmless.iter().find(is_about) {
+                unused.retain(|harmless| !matches_mutant(harmless));
+                match suite.harmless.iter().find(matches_mutant) {
                     Some(harmless) => Ok(format!("{name} is harmless: {}", harmless.because)),
                     None => Err(format!(
                         "{name} survives: add a scenario, or list it as harmless"
@@ -250,7 +252,7 @@ fn try_mutants(args: &Args, lesson: &Lesson, suite: &Suite) -> Result<Vec<Findin
     Ok(findings)
 }
 
-fn outcome(report: &Report) -> String {
+fn describe_outcome(report: &Report) -> String {
     match report.worst() {
         Some((row, failure)) => {
             format!(
@@ -262,6 +264,6 @@ fn outcome(report: &Report) -> String {
     }
 }
 
-fn reason((Aborted::Exceeded(why) | Aborted::Unfinished(why)): Aborted) -> String {
+fn abort_reason((Aborted::Exceeded(why) | Aborted::Unfinished(why)): Aborted) -> String {
     why
 }

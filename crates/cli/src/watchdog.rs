@@ -18,51 +18,51 @@ pub const EXIT_STUCK: i32 = 70;
 pub const EXIT_OUT_OF_MEMORY: i32 = 71;
 
 /// The recipient of the report on why the process has ended.
-enum Listener {
+enum Recipient {
     /// A user, who knows the program by this name and expects this exit code for its failure.
     User { name: String, exit_code: i32 },
     /// The process that has given this one a [job](crate::jobs).
     Parent,
 }
 
-static LISTENER: OnceLock<Listener> = OnceLock::new();
+static RECIPIENT: OnceLock<Recipient> = OnceLock::new();
 
-/// Starts watching, unless that has been done.
+/// Starts the watchdog thread, unless it is already running.
 pub fn start(name: &str, exit_code: i32) {
     let name = name.to_owned();
-    start_for(Listener::User { name, exit_code }, TIME_MAX);
+    start_for(Recipient::User { name, exit_code }, TIME_MAX);
 }
 
 /// Like [`start`], for a job's process, allowing a single operation this much time.
-pub fn start_in_child(patience: Duration) {
-    start_for(Listener::Parent, patience);
+pub fn start_in_child(time_limit: Duration) {
+    start_for(Recipient::Parent, time_limit);
 }
 
-fn start_for(listener: Listener, patience: Duration) {
-    if LISTENER.set(listener).is_ok() {
+fn start_for(recipient: Recipient, time_limit: Duration) {
+    if RECIPIENT.set(recipient).is_ok() {
         backstop::on_memory_exhausted(|line, message| fail(EXIT_OUT_OF_MEMORY, line, message));
-        thread::spawn(move || watch(patience));
+        thread::spawn(move || watch(time_limit));
     }
 }
 
-fn watch(patience: Duration) {
+fn watch(time_limit: Duration) {
     let mut last = None;
     let mut since = Instant::now();
     loop {
         thread::sleep(Duration::from_millis(500));
-        let beat = backstop::heartbeat();
-        if beat.is_none() || beat != last {
-            last = beat;
+        let heartbeat = backstop::heartbeat();
+        if heartbeat.is_none() || heartbeat != last {
+            last = heartbeat;
             since = Instant::now();
-        } else if since.elapsed() > patience {
+        } else if since.elapsed() > time_limit {
             fail(EXIT_STUCK, 1, &format!("stopped: {STUCK}"));
         }
     }
 }
 
 fn fail(code_for_parent: i32, line: u32, message: &str) -> ! {
-    let (report, exit_code) = match LISTENER.get() {
-        Some(Listener::User { name, exit_code }) => {
+    let (report, exit_code) = match RECIPIENT.get() {
+        Some(Recipient::User { name, exit_code }) => {
             (format!("error: {name}:{line}:1: {message}"), *exit_code)
         }
         _ => (format!("line {line}: {message}"), code_for_parent),

@@ -10,7 +10,7 @@ use faultline_course::explore::ExploreRequest;
 use rayon::prelude::*;
 use serde::Serialize;
 
-use super::{Args, Report, text};
+use super::{Args, Report, write_text};
 use crate::failure::Failure;
 use crate::output::{Plain, json};
 
@@ -19,7 +19,7 @@ struct DesignReport {
     #[serde(flatten)]
     search: Report,
     verdict: Conclusion,
-    /// Why it is inconclusive.
+    /// Why the search is inconclusive.
     reasons: Vec<String>,
     run_length_s: f64,
     confirmed: Confirmed,
@@ -48,7 +48,7 @@ pub(super) fn check(
         runs: args.runs,
     };
     let mut search = DesignSearch::new(request, limits).map_err(Failure::refused)?;
-    args.repeat(|| {
+    args.run_batches(|| {
         let runs: Result<Vec<_>, _> = search.trials().par_iter().map(Tried::run).collect();
         search.take(runs.map_err(Failure::Failed)?);
         Ok(search.findings().explored.clone())
@@ -60,7 +60,7 @@ pub(super) fn check(
         reasons: findings
             .reasons()
             .iter()
-            .map(|reason| plain(reason))
+            .map(|reason| with_plain_spaces(reason))
             .collect(),
         run_length_s: findings.run_length.as_secs_f64(),
         confirmed: Confirmed {
@@ -75,11 +75,11 @@ pub(super) fn check(
         Plain::Json => json::line(&report, out)?,
         Plain::Text => {
             if report.verdict != Conclusion::Inconclusive {
-                text(&report.search, out)?;
+                write_text(&report.search, out)?;
             }
             if report.verdict != Conclusion::Broken {
                 for line in [findings.heading()].into_iter().chain(findings.extent()) {
-                    writeln!(out, "{}", plain(&line))?;
+                    writeln!(out, "{}", with_plain_spaces(&line))?;
                 }
             }
             let served = findings.served();
@@ -102,6 +102,6 @@ pub(super) fn check(
 }
 
 /// Replaces the non-breaking spaces in text written for the page, which `grep` would not match.
-fn plain(words: &str) -> String {
-    words.replace('\u{a0}', " ")
+fn with_plain_spaces(text: &str) -> String {
+    text.replace('\u{a0}', " ")
 }

@@ -15,13 +15,15 @@ use crate::failure::Failure;
 /// if it has a course file.
 pub fn nearest_folder() -> Option<PathBuf> {
     let here = std::env::current_dir().ok()?;
-    let itself = course_file(&here).map(|_| here.clone());
-    let above = here.ancestors().map(|folder| folder.join(FOLDER));
-    above.chain(itself).find(|folder| is_course(folder))
+    let working_directory = course_file(&here).map(|_| here.clone());
+    let candidates = here.ancestors().map(|folder| folder.join(FOLDER));
+    candidates
+        .chain(working_directory)
+        .find(|folder| is_course(folder))
 }
 
 /// Resolves a path to a lessons folder: either the path itself, or the `lessons` folder inside it.
-pub fn within(folder: PathBuf) -> PathBuf {
+pub fn resolve_lessons_folder(folder: PathBuf) -> PathBuf {
     let inner = folder.join(FOLDER);
     if !folder.join(COURSE_FILE).is_file() && is_course(&inner) {
         inner
@@ -33,11 +35,15 @@ pub fn within(folder: PathBuf) -> PathBuf {
 /// Whether a folder holds a course, even a broken one, rather than unrelated files under the same
 /// folder name.
 pub fn is_course(folder: &Path) -> bool {
-    let course = course_file(folder).map(|file| skim(&file));
+    let course = course_file(folder).map(|file| read_lossy(&file));
     let course = course.unwrap_or_default();
     let mentions = |text: &str, words: [&str; 2]| words.iter().all(|word| text.contains(word));
-    let is_lesson =
-        |entry: &PathBuf| mentions(&skim(&entry.join("lesson.toml")), ["system", "promise"]);
+    let is_lesson = |entry: &PathBuf| {
+        mentions(
+            &read_lossy(&entry.join("lesson.toml")),
+            ["system", "promise"],
+        )
+    };
     mentions(&course, ["tracks", "summary"])
         || mentions(&course, ["include", "["])
         || mentions(&course, ["no_solutions", "="])
@@ -58,32 +64,32 @@ pub fn misnamed_course_file(folder: &Path) -> Option<Failure> {
 
 /// The course file under its own name, or else under one that an editor or a browser has given it.
 fn course_file(folder: &Path) -> Option<PathBuf> {
-    let proper = folder.join(COURSE_FILE);
-    if proper.is_file() {
-        return Some(proper);
+    let exact = folder.join(COURSE_FILE);
+    if exact.is_file() {
+        return Some(exact);
     }
-    let is_near = |file: &PathBuf| {
+    let is_misnamed = |file: &PathBuf| {
         let name = lowercase_name(file);
-        let is_own = name.starts_with("course.") || name.starts_with("course (");
-        is_own && is_toml(file)
+        let starts_like_course = name.starts_with("course.") || name.starts_with("course (");
+        starts_like_course && is_toml(file)
     };
-    entries(folder).into_iter().find(is_near)
+    entries(folder).into_iter().find(is_misnamed)
 }
 
 /// A file of edits that lies beside the lessons folder, where it changes nothing.
 pub struct StrayEdits {
     file: PathBuf,
     /// The folder in which it would take effect.
-    home: PathBuf,
+    destination: PathBuf,
 }
 
 impl Display for StrayEdits {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let file = self.file.display();
-        let home = self.home.display();
+        let destination = self.destination.display();
         write!(
             f,
-            "{file}:1:1: these edits are not used; move the file into {home} to publish them, \
+            "{file}:1:1: these edits are not used; move the file into {destination} to publish them, \
              or remove it"
         )
     }
@@ -91,30 +97,32 @@ impl Display for StrayEdits {
 
 /// Unpublished edits of a course's lessons in its repository's top folder, or in `edits` there.
 pub fn stray_edits(lessons: &Path) -> Vec<StrayEdits> {
-    let whole = lessons.canonicalize().unwrap_or_default();
+    let canonical = lessons.canonicalize().unwrap_or_default();
     // Only look beside a folder named `lessons`. Under any other name, its parent may not be the
     // course's repository.
     let given = Some(lessons).filter(|path| path.ends_with(FOLDER));
-    let named = given.or(Some(&*whole).filter(|path| path.ends_with(FOLDER)));
-    let Some(top) = named.and_then(Path::parent) else {
+    let named = given.or(Some(&*canonical).filter(|path| path.ends_with(FOLDER)));
+    let Some(repository) = named.and_then(Path::parent) else {
         return Vec::new();
     };
-    let top = if top.as_os_str().is_empty() {
+    let repository = if repository.as_os_str().is_empty() {
         Path::new(".")
     } else {
-        top
+        repository
     };
-    let home = lessons.join(EDITS_FOLDER);
-    let published = entries(&home).into_iter().map(|file| skim(&file));
+    let destination = lessons.join(EDITS_FOLDER);
+    let published = entries(&destination)
+        .into_iter()
+        .map(|file| read_lossy(&file));
     let published: Vec<_> = published
         .filter_map(|text| Edits::from_draft(&text).ok())
         .collect();
-    let files = entries(top)
+    let files = entries(repository)
         .into_iter()
-        .chain(entries(&top.join(EDITS_FOLDER)));
+        .chain(entries(&repository.join(EDITS_FOLDER)));
     // Skip stories, which are never published as edits files, and copies of edits that are already
     // published.
-    let is_missed = |edits: Edits| {
+    let is_unpublished = |edits: Edits| {
         let has_lesson = |course: Selection| course.slugs().contains(&*edits.lesson);
         edits.story.is_none()
             && !published.contains(&edits)
@@ -123,11 +131,12 @@ pub fn stray_edits(lessons: &Path) -> Vec<StrayEdits> {
     files
         .filter(|file| is_toml(file))
         .filter(|file| {
-            Edits::from_draft(&skim(file)).map_or_else(|_| is_named_as_edits(file), is_missed)
+            Edits::from_draft(&read_lossy(file))
+                .map_or_else(|_| is_named_as_edits(file), is_unpublished)
         })
         .map(|file| StrayEdits {
             file,
-            home: home.clone(),
+            destination: destination.clone(),
         })
         .collect()
 }
@@ -159,7 +168,7 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
 
 /// A file's text, or only its ASCII characters if it cannot be decoded. The encoding error is
 /// reported later, when the course is read.
-fn skim(file: &Path) -> String {
+fn read_lossy(file: &Path) -> String {
     let bytes = fs::read(file).unwrap_or_default();
     decode(&bytes).unwrap_or_else(|_| {
         let ascii = bytes.iter().filter(|byte| (1..0x80).contains(*byte));

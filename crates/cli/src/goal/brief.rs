@@ -28,13 +28,14 @@ pub fn command(
         ));
     }
     let brief = Brief::of(goal).map_err(Failure::Refused)?;
-    let design = design(args, &brief)?;
+    let design = design_to_test(args, &brief)?;
     let report = brief.judge(&design);
     let run = report.replay.as_ref().map(|replay| &replay.run);
-    let tested = Tested {
+    let tested = TestedDesign {
         brief: &brief,
         report: &report,
-        shown: shown(&args.show, &brief, &design, &report).map_err(Failure::Refused)?,
+        values: evaluate_expressions(&args.show, &brief, &design, &report)
+            .map_err(Failure::Refused)?,
         replay: run.map(|run| link_to(course, run)).transpose()?,
         link: link_to(course, &brief.run(&design))?,
     };
@@ -52,16 +53,16 @@ pub fn link_to(course: &Course, run: &Run) -> Result<String, Failure> {
     Ok(address.to_string())
 }
 
-fn design(args: &Args, brief: &Brief) -> Result<Design, Failure> {
+fn design_to_test(args: &Args, brief: &Brief) -> Result<Design, Failure> {
     let design = match (&args.design, brief.solution()) {
         (Some(path), _) => {
-            let read = crate::design::in_file(path, |text| brief.rules().read(text))?;
-            for (name, value) in &read.supplied {
+            let parsed = crate::design::parse_file(path, |text| brief.rules().read(text))?;
+            for (name, value) in &parsed.supplied {
                 say(&format!(
                     "note: the file does not set {name}, so it has the brief's value, {value}"
                 ));
             }
-            read.design
+            parsed.design
         }
         (_, Some(solution)) if args.solution => solution,
         _ => brief.starter().clone(),
@@ -76,7 +77,7 @@ fn design(args: &Args, brief: &Brief) -> Result<Design, Failure> {
     }
     for parameter in design.parameters() {
         for (name, text) in settings.iter().filter(|(name, _)| *name == parameter.name) {
-            crate::design::argument(name, parameter.spec, text)?;
+            crate::design::parse_setting(name, parameter.spec, text)?;
         }
     }
     design.with_parameters(&settings).map_err(Failure::refused)
@@ -84,7 +85,7 @@ fn design(args: &Args, brief: &Brief) -> Result<Design, Failure> {
 
 /// Evaluates each expression at the end of the run that a report replays, and pairs it with its
 /// value.
-fn shown(
+fn evaluate_expressions(
     expressions: &[String],
     brief: &Brief,
     design: &Design,
@@ -104,15 +105,15 @@ fn shown(
     expressions.iter().map(value).collect()
 }
 
-struct Tested<'a> {
+struct TestedDesign<'a> {
     brief: &'a Brief,
     report: &'a Report,
-    shown: Vec<(String, String)>,
+    values: Vec<(String, String)>,
     replay: Option<String>,
     link: String,
 }
 
-impl Tested<'_> {
+impl TestedDesign<'_> {
     fn write(&self, out: &mut dyn Write) -> Result<(), Failure> {
         let terms = self.brief.terms();
         let report = self.report;
@@ -121,7 +122,7 @@ impl Tested<'_> {
             writeln!(out, "{sentence}")?;
         }
         write_checklist(report.promises.iter().chain([&report.budget]), out)?;
-        for (expression, value) in &self.shown {
+        for (expression, value) in &self.values {
             writeln!(out, "  {expression} = {value}")?;
         }
         if let Some(flaw) = &report.flaw {
@@ -143,8 +144,8 @@ impl Tested<'_> {
     fn json(&self) -> Value {
         let report = self.report;
         let line = |line: &Line| json!({ "says": line.says, "shows": line.shows, "mark": line.mark.name() });
-        let shown = self
-            .shown
+        let values = self
+            .values
             .iter()
             .map(|(text, value)| (text.clone(), json!(value)));
         let outcome = match report.outcome {
@@ -163,7 +164,7 @@ impl Tested<'_> {
             "score": report.score,
             "par": self.brief.terms().par,
             "runs": report.runs,
-            "shown": Map::from_iter(shown),
+            "shown": Map::from_iter(values),
             "flaw": report.flaw,
             "link": self.link,
             "replay": self.replay,

@@ -34,7 +34,7 @@ pub struct Attempt {
 
 /// The result of an attempt at one goal.
 #[derive(Deserialize, Serialize)]
-pub struct Judgement {
+pub struct AttemptResult {
     pub goal: String,
     pub verdict: Verdict,
     pub found: String,
@@ -45,7 +45,7 @@ pub struct Judgement {
     pub link: Option<String>,
 }
 
-impl Judgement {
+impl AttemptResult {
     pub fn unplayed(goal: &Goal, verdict: Verdict, found: String, seed: u64) -> Self {
         Self {
             goal: goal.id.clone(),
@@ -112,17 +112,17 @@ impl Candidate<'_> {
             .is_ok_and(|mut session| Play::new(Rc::new(goal.clone()), &mut session).is_ok())
     }
 
-    fn judge(&self, goal: &Goal, incident: Option<&Incident>) -> Judgement {
+    fn evaluate(&self, goal: &Goal, incident: Option<&Incident>) -> AttemptResult {
         self.replay(goal, incident).unwrap_or_else(|why| {
             let (verdict, heading) = match why {
                 PlayError::Foul(_) => (Verdict::Failed, "Against the rules"),
                 _ => (Verdict::Undecided, "No verdict"),
             };
-            Judgement::unplayed(goal, verdict, format!("{heading}: {why}"), self.run.seed)
+            AttemptResult::unplayed(goal, verdict, format!("{heading}: {why}"), self.run.seed)
         })
     }
 
-    fn replay(&self, goal: &Goal, incident: Option<&Incident>) -> Result<Judgement, PlayError> {
+    fn replay(&self, goal: &Goal, incident: Option<&Incident>) -> Result<AttemptResult, PlayError> {
         let run = self.run_for(goal);
         let mut attempt = Headless::open(&Course::default(), goal, &run, Some(&Engine))?;
         let board = attempt.finish(&[], &mut |_| {})?;
@@ -133,7 +133,7 @@ impl Candidate<'_> {
         if let Some(incident) = incident.filter(|incident| incident.response == goal.id) {
             found += &format!(" {}", incident.observe(session).score());
         }
-        Ok(Judgement {
+        Ok(AttemptResult {
             goal: goal.id.clone(),
             verdict: if board.is_won() {
                 Verdict::Passed
@@ -154,7 +154,7 @@ impl Candidate<'_> {
 impl Work for Attempt {
     const SUBCOMMAND: &str = SUBCOMMAND;
     /// An error says that the run fits no goal.
-    type Report = Result<Judgement, String>;
+    type Report = Result<AttemptResult, String>;
 
     fn perform(self) -> Result<Self::Report, Failure> {
         thread::spawn(|| {
@@ -168,28 +168,24 @@ impl Work for Attempt {
         if let Some(goal) = goals.first() {
             jobs::install(&goal.start.system, &self.protocol)?;
         }
-        let mut judged = Vec::new();
+        let mut results = Vec::new();
         for candidate in self.runs.iter().map(|run| Candidate { run }) {
             for goal in candidate.goals(&goals) {
-                judged.push((goal, candidate.judge(goal, incident.as_ref())));
+                results.push((goal, candidate.evaluate(goal, incident.as_ref())));
             }
-            if judged
+            if results
                 .iter()
-                .any(|(_, judgement)| judgement.verdict == Verdict::Passed)
+                .any(|(_, result)| result.verdict == Verdict::Passed)
             {
                 break;
             }
         }
         // Several goals may start the same way, so the best result counts. Puzzles win ties,
         // because a link that names no goal most likely comes from a puzzle.
-        let best = judged.into_iter().min_by_key(|(goal, judgement)| {
-            (
-                judgement.verdict,
-                judgement.link.is_none(),
-                goal.puzzle.is_none(),
-            )
+        let best = results.into_iter().min_by_key(|(goal, result)| {
+            (result.verdict, result.link.is_none(), goal.puzzle.is_none())
         });
-        Ok(best.map(|(_, judgement)| judgement).ok_or_else(|| {
+        Ok(best.map(|(_, result)| result).ok_or_else(|| {
             "it names no goal, and no goal has its seed, parameters and timeline".to_owned()
         }))
     }
@@ -201,9 +197,9 @@ fn outcome(goal: &Goal, board: &Board) -> String {
         if goal.kind() == Kind::Diagnose {
             return "Unfinished: the cause was not found.".to_owned();
         }
-        let made = board.moves;
-        let all = board.checklist.len();
-        return format!("Unfinished: only {made} of {all} decisions made.");
+        let decided = board.moves;
+        let total = board.checklist.len();
+        return format!("Unfinished: only {decided} of {total} decisions made.");
     };
     let missed = board
         .checklist

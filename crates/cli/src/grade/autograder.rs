@@ -15,8 +15,8 @@ use crate::course::{lesson_named, read_files, suite_of};
 use crate::failure::{Failure, say};
 use crate::input;
 
-const SETUP: &str = include_str!("autograder/setup.sh");
-const RUN: &str = include_str!("autograder/run_autograder");
+const SETUP_SCRIPT: &str = include_str!("autograder/setup.sh");
+const RUN_SCRIPT: &str = include_str!("autograder/run_autograder");
 const EXECUTABLE_BYTES_MAX: usize = 1 << 30;
 
 /// Write a Gradescope autograder for an exercise or for goals.
@@ -46,7 +46,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (course, sources) = task.course()?;
     let lesson = lesson_named(&course, &task.lesson)?;
     if task
-        .wanted_goals(lesson, &goals_of(sources.files(), lesson))?
+        .required_goals(lesson, &goals_of(sources.files(), lesson))?
         .is_empty()
     {
         crate::evidence::note_if_missing(&suite_of(lesson, task.step.as_deref())?);
@@ -61,8 +61,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         folder.as_deref().into_iter().chain([&*executable]),
     )?;
     let lessons = folder.as_deref().map(read_files).transpose()?;
-    let script = RUN.replace("@TASK@", &arguments(task, lessons.is_some())?);
-    let program = for_linux(&executable)?;
+    let script = RUN_SCRIPT.replace("@TASK@", &arguments(task, lessons.is_some())?);
+    let program = read_linux_executable(&executable)?;
     if let Err(why) = check_glibc(&program) {
         say(&format!(
             "warning: {} {why}; for Gradescope's default image, name the Linux archive's \
@@ -86,19 +86,19 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 
 /// The task as arguments of `grade`, quoted for a shell.
 fn arguments(task: &Task, has_lessons: bool) -> Result<String, Failure> {
-    let mut words = vec![
+    let mut args = vec![
         task.lesson.clone(),
         format!("--seed={}", task.seed),
         format!("--points={}", task.max_points()),
         format!("--site={}", task.site),
     ];
-    words.extend(task.step.iter().map(|id| format!("--step={id}")));
-    words.extend(task.goal.iter().map(|id| format!("--goal={id}")));
-    words.extend(has_lessons.then(|| "--lessons=source/lessons".to_owned()));
-    shlex::try_join(words.iter().map(String::as_str)).map_err(Failure::refused)
+    args.extend(task.step.iter().map(|id| format!("--step={id}")));
+    args.extend(task.goal.iter().map(|id| format!("--goal={id}")));
+    args.extend(has_lessons.then(|| "--lessons=source/lessons".to_owned()));
+    shlex::try_join(args.iter().map(String::as_str)).map_err(Failure::refused)
 }
 
-fn for_linux(executable: &Path) -> Result<Vec<u8>, Failure> {
+fn read_linux_executable(executable: &Path) -> Result<Vec<u8>, Failure> {
     let refused = |why: &str| Failure::Refused(format!("{}: {why}", executable.display()));
     let bytes = input::bytes(executable, "an executable", EXECUTABLE_BYTES_MAX);
     let bytes = bytes.map_err(|why| refused(&why))?;
@@ -114,16 +114,16 @@ fn for_linux(executable: &Path) -> Result<Vec<u8>, Failure> {
 
 fn pack(script: &str, executable: &[u8], lessons: &Files) -> ZipResult<Vec<u8>> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
-    let plain = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
-    for (name, text) in [("setup.sh", SETUP), ("run_autograder", script)] {
-        zip.start_file(name, plain.unix_permissions(0o755))?;
+    let uncompressed = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
+    for (name, text) in [("setup.sh", SETUP_SCRIPT), ("run_autograder", script)] {
+        zip.start_file(name, uncompressed.unix_permissions(0o755))?;
         // A checkout on Windows may have changed the line ends.
         zip.write_all(text.replace("\r\n", "\n").as_bytes())?;
     }
-    zip.start_file("faultline", plain.unix_permissions(0o755))?;
+    zip.start_file("faultline", uncompressed.unix_permissions(0o755))?;
     zip.write_all(executable)?;
     for (path, text) in lessons {
-        zip.start_file(format!("lessons/{path}"), plain)?;
+        zip.start_file(format!("lessons/{path}"), uncompressed)?;
         zip.write_all(text.as_bytes())?;
     }
     Ok(zip.finish()?.into_inner())

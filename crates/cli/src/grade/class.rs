@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use faultline_course::link_in;
 
 use super::hand_in::{HandIn, Reader};
-use super::mark::some_of;
+use super::mark::abbreviated_list;
 use super::owner::{Owner, Platform, only_resemble_canvas, platform_of};
 use super::tree::{self, Entry};
 use crate::failure::{Failure, one_line, say};
@@ -32,16 +32,16 @@ pub struct Submission {
     pub path: String,
     pub hand_ins: Vec<HandIn>,
     /// Whether this is a single file or link that is not known to be all of a student's work.
-    pub is_loose: bool,
+    pub is_standalone: bool,
 }
 
 impl Submission {
-    fn loose(owner: Owner, hand_in: HandIn) -> Self {
+    fn standalone(owner: Owner, hand_in: HandIn) -> Self {
         Self {
             owner,
             path: hand_in.name.clone(),
             hand_ins: vec![hand_in],
-            is_loose: true,
+            is_standalone: true,
         }
     }
 
@@ -62,54 +62,54 @@ impl Submission {
 }
 
 /// An argument that names hand-ins.
-pub enum Given<'a> {
+pub enum Input<'a> {
     Path(PathBuf),
     Link(&'a str),
 }
 
 /// Tells paths from links, and expands wildcards, which the shells of Windows do not.
-pub fn resolve(arguments: &[String]) -> Result<Vec<Given<'_>>, Failure> {
+pub fn resolve(arguments: &[String]) -> Result<Vec<Input<'_>>, Failure> {
     let options = glob::MatchOptions {
         case_sensitive: !cfg!(windows),
         require_literal_separator: true,
         require_literal_leading_dot: true,
     };
-    let mut all = Vec::new();
-    for given in arguments {
-        let path = program::renamed(Path::new(given));
-        let before = all.len();
+    let mut inputs = Vec::new();
+    for argument in arguments {
+        let path = program::renamed(Path::new(argument));
+        let count_before = inputs.len();
         if path.exists() {
-            all.push(Given::Path(path));
-        } else if link_in(given).is_some() || given.contains("#/") {
-            all.push(Given::Link(given));
-        } else if let Ok(paths) = glob::glob_with(given, options) {
+            inputs.push(Input::Path(path));
+        } else if link_in(argument).is_some() || argument.contains("#/") {
+            inputs.push(Input::Link(argument));
+        } else if let Ok(paths) = glob::glob_with(argument, options) {
             for path in paths {
-                all.push(Given::Path(path.map_err(Failure::refused)?));
+                inputs.push(Input::Path(path.map_err(Failure::refused)?));
             }
         }
-        if all.len() == before {
-            let message = format!("{}: there is no such file or folder", link_name(given));
+        if inputs.len() == count_before {
+            let message = format!("{}: there is no such file or folder", link_name(argument));
             return Err(Failure::Refused(message));
         }
     }
-    Ok(all)
+    Ok(inputs)
 }
 
 pub fn collect(
-    all: &[Given],
+    inputs: &[Input],
     per: Option<Per>,
     reader: &Reader,
 ) -> Result<Vec<Submission>, Failure> {
     let mut parts = Vec::new();
-    for given in all {
-        match given {
-            Given::Link(link) => parts.push(Part {
+    for input in inputs {
+        match input {
+            Input::Link(link) => parts.push(Part {
                 path: None,
                 is_file: true,
-                hand_ins: vec![reader.linked(&link_name(link), link)],
+                hand_ins: vec![reader.link_hand_in(&link_name(link), link)],
             }),
-            Given::Path(path) => parts.extend(
-                read(path, per, all.len() == 1, reader)
+            Input::Path(path) => parts.extend(
+                read_parts(path, per, inputs.len() == 1, reader)
                     .map_err(|why| Failure::Refused(format!("{}: {why}", path.display())))?,
             ),
         }
@@ -154,11 +154,11 @@ fn note_lone_student(class: &[Submission]) {
 
 /// Points out files that get several rows, since each may be one student's work.
 pub fn note_split_files(class: &[Submission]) {
-    let files = class.chunk_by(|a, b| a.is_loose && b.is_loose && a.owner == b.owner);
+    let files = class.chunk_by(|a, b| a.is_standalone && b.is_standalone && a.owner == b.owner);
     let names = files
         .filter(|rows| rows.len() > 1)
         .map(|rows| rows[0].owner.name.clone());
-    let names = some_of(names.filter(|name| !name.is_empty()));
+    let names = abbreviated_list(names.filter(|name| !name.is_empty()));
     if !names.is_empty() {
         say(&one_line(&format!(
             "note: {names}: each link has a row; for one row per file, add --per student"
@@ -188,14 +188,14 @@ impl Part {
     }
 }
 
-fn read(
+fn read_parts(
     root: &Path,
     per: Option<Per>,
-    is_alone: bool,
+    is_only_input: bool,
     reader: &Reader,
 ) -> Result<Vec<Part>, String> {
     let platform = platform_of(&program::name(root));
-    let (is_one, trusted_depth) = match per {
+    let (is_one_student, trusted_depth) = match per {
         Some(Per::File) => (false, usize::MAX),
         _ if platform.is_some() || per == Some(Per::Path) => (true, 0),
         _ => (false, 1),
@@ -203,14 +203,14 @@ fn read(
     let entries = tree::list(root, trusted_depth, reader)?;
     // A name such as `cs_425_2027_spring` looks like that of an upload to Canvas.
     let mut names = entries.iter().flat_map(|entry| &entry.parts);
-    let is_class = is_alone
+    let is_class = is_only_input
         && platform == Some(Platform::Canvas)
         && per != Some(Per::Path)
         && (root.is_dir() || names.any(|name| is_exported(name)));
-    let depth = if is_one && !is_class {
+    let depth = if is_one_student && !is_class {
         0
     } else {
-        1 + wrappers(&entries, root.is_file())
+        1 + wrapper_depth(&entries, root.is_file())
     };
     let mut parts = Vec::new();
     for entry in entries {
@@ -246,7 +246,7 @@ struct Class {
     submissions: Vec<Submission>,
     /// The index of each student's submission. The key includes the path if there is no platform,
     /// since nothing else tells students with the same name apart.
-    places: BTreeMap<(Owner, Option<PathBuf>), usize>,
+    index_by_student: BTreeMap<(Owner, Option<PathBuf>), usize>,
 }
 
 impl Class {
@@ -254,36 +254,36 @@ impl Class {
         let owner = Owner::of_export(&part.name())
             .filter(|owner| !self.has_lookalikes || owner.platform != Some(Platform::Canvas))
             .unwrap_or_else(|| Owner::named(&part.stem()));
-        let is_plain = owner.platform.is_none();
+        let has_no_platform = owner.platform.is_none();
         // By default, each link in a file that no platform has named gets its own row, because the
         // file may list the links of a whole class.
-        let is_loose = self
+        let is_standalone = self
             .per
-            .map_or(part.is_file && is_plain, |per| per == Per::File);
-        let Some(path) = part.path.filter(|_| !is_loose) else {
-            let loose = |hand_in| Submission::loose(owner.clone(), hand_in);
+            .map_or(part.is_file && has_no_platform, |per| per == Per::File);
+        let Some(path) = part.path.filter(|_| !is_standalone) else {
+            let standalone = |hand_in| Submission::standalone(owner.clone(), hand_in);
             self.submissions
-                .extend(part.hand_ins.into_iter().map(loose));
+                .extend(part.hand_ins.into_iter().map(standalone));
             return;
         };
-        let is_apart = is_plain || self.per == Some(Per::Path);
+        let is_keyed_by_path = has_no_platform || self.per == Some(Per::Path);
         let is_late = owner.is_late;
         let student = Owner {
             is_late: false,
             other_id: None,
             ..owner.clone()
         };
-        let key = (student, is_apart.then(|| path.clone()));
-        let place = *self.places.entry(key).or_insert_with(|| {
+        let key = (student, is_keyed_by_path.then(|| path.clone()));
+        let index = *self.index_by_student.entry(key).or_insert_with(|| {
             self.submissions.push(Submission {
                 owner,
                 path: path.display().to_string(),
                 hand_ins: Vec::new(),
-                is_loose: false,
+                is_standalone: false,
             });
             self.submissions.len() - 1
         });
-        let submission = &mut self.submissions[place];
+        let submission = &mut self.submissions[index];
         submission.owner.is_late |= is_late;
         submission.hand_ins.extend(part.hand_ins);
     }
@@ -291,7 +291,7 @@ impl Class {
 
 /// How many levels of folders merely wrap the class's hand-ins, as zipping or unpacking leaves
 /// them.
-fn wrappers(entries: &[Entry], is_archive: bool) -> usize {
+fn wrapper_depth(entries: &[Entry], is_archive: bool) -> usize {
     let names = |depth: usize| -> BTreeSet<&String> {
         entries
             .iter()
@@ -299,8 +299,9 @@ fn wrappers(entries: &[Entry], is_archive: bool) -> usize {
             .collect()
     };
     let is_export = |depth| names(depth).iter().any(|name| is_exported(name));
-    let lone = (0..).take_while(|depth| names(*depth).len() == 1 && !is_export(*depth));
-    let depth = lone.count();
+    let single_entry_levels =
+        (0..).take_while(|depth| names(*depth).len() == 1 && !is_export(*depth));
+    let depth = single_entry_levels.count();
     let has_only_folders = !names(depth).is_empty()
         && entries
             .iter()

@@ -17,18 +17,18 @@ pub struct Credit {
 
 impl Credit {
     pub fn new(suite: &Suite, rows: &[Row], baseline: &[Row]) -> Self {
-        let needs_work = |row: &&Row| {
+        let earns_credit = |row: &&Row| {
             let mut requirements = suite.requirements.iter();
             requirements.any(|requirement| {
                 requirement.kind == Kind::Liveness && requirement.applies_to(&row.id)
             }) && !baseline
                 .iter()
-                .any(|given| given.id == row.id && is_passed(given))
+                .any(|baseline_row| baseline_row.id == row.id && is_passed(baseline_row))
         };
         let earned = rows
             .iter()
             .filter(|row| is_passed(row))
-            .filter(needs_work)
+            .filter(earns_credit)
             .count();
         let missed = rows.iter().filter(|row| !is_passed(row)).count();
         Self {
@@ -79,6 +79,6 @@ pub fn is_passed(row: &Row) -> bool {
 
 /// Whether a scenario was run without reaching a verdict, as opposed to being skipped after a
 /// failure.
-pub fn is_open(row: &Row) -> bool {
+pub fn has_undecided_run(row: &Row) -> bool {
     row.verdict() == Verdict::Undecided && row.runs.contains(&Verdict::Undecided)
 }

@@ -46,8 +46,8 @@ fn cells(grade: &Grade) -> [String; HEADER.len()] {
     };
     let (row, failure) = grade.worst().unzip();
     // A passing attempt at a goal also shows its scenario, to say which goal was solved.
-    let only = grade.scenarios.first().filter(|_| grade.runs == 1);
-    let row = row.or(grade.solved.as_ref().and(only));
+    let only_scenario = grade.scenarios.first().filter(|_| grade.runs == 1);
+    let row = row.or(grade.solved.as_ref().and(only_scenario));
     let mark = &grade.mark;
     [
         grade.name.clone(),

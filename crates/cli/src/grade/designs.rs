@@ -31,15 +31,18 @@ pub fn in_backup(goal: &Goal, backup: &Backup) -> Vec<Run> {
         return Vec::new();
     };
     let read = |text: String| Some(brief.rules().read(&text).ok()?.design);
-    let own = backup.brief_designs(&goal.start.lesson, &goal.id);
-    let others = backup
+    let brief_designs = backup.brief_designs(&goal.start.lesson, &goal.id);
+    let studio_designs = backup
         .studio_designs()
         .into_iter()
         .take(READ_MAX)
         .filter_map(read)
         .filter(|design| brief.rules().check(design).is_ok())
         .take(TESTED_MAX);
-    let designs = own.into_iter().filter_map(read).chain(others);
+    let designs = brief_designs
+        .into_iter()
+        .filter_map(read)
+        .chain(studio_designs);
     designs.map(|design| attempt(&brief, &design)).collect()
 }
 

@@ -9,7 +9,7 @@ use faultline_course::suite::{Options, Row, Suite, Verdict};
 use super::class::Submission;
 use super::credit::{self, Credit};
 use super::hand_in::{Content, Program, file_name};
-use super::mark::some_of;
+use super::mark::abbreviated_list;
 use super::{Args, Grade, explored};
 use crate::failure::Failure;
 use crate::jobs::{Aborted, Job};
@@ -43,14 +43,14 @@ pub fn grade(
     };
     let choices: Vec<_> = class
         .iter()
-        .map(|submission| choose(submission, lesson, goals))
+        .map(|submission| choose_program(submission, lesson, goals))
         .collect();
     let jobs = choices
         .iter()
         .flatten()
         .map(|choice| job(&choice.program.file, &choice.program.code));
     let mut results = args.parallelism.run(&jobs.collect::<Vec<_>>())?.into_iter();
-    let mut tested = |choice: Choice| {
+    let mut grade_choice = |choice: Choice| {
         let name = choice.name.to_owned();
         let mut grade = match results.next().expect("a result for each program") {
             Ok(mut tested) => {
@@ -65,12 +65,12 @@ pub fn grade(
             Err(Aborted::Exceeded(why)) => Grade::untested(name, Verdict::Failed, why),
         };
         grade.notes.extend(choice.note);
-        grade.leave_out(&choice.others);
+        grade.note_not_counted(&choice.others);
         grade
     };
     let grades = choices
         .into_iter()
-        .map(|choice| choice.map_or_else(|grade| *grade, &mut tested));
+        .map(|choice| choice.map_or_else(|grade| *grade, &mut grade_choice));
     let mut grades: Vec<_> = grades.collect();
 
     let is_partial =
@@ -83,7 +83,7 @@ pub fn grade(
         for grade in grades.iter_mut().filter(|grade| is_partial(grade)) {
             let credit = baseline
                 .as_ref()
-                .map(|given| Credit::new(suite, &grade.scenarios, given));
+                .map(|baseline_rows| Credit::new(suite, &grade.scenarios, baseline_rows));
             grade.share = credit.as_ref().map(Credit::share);
             grade.notes.extend(credit.as_ref().map(Credit::explanation));
         }
@@ -106,14 +106,14 @@ fn given_programs(lesson: &Lesson) -> impl Iterator<Item = &str> {
 }
 
 /// The student's one program, or else a grade that says why there is none.
-fn choose<'a>(
+fn choose_program<'a>(
     submission: &'a Submission,
     lesson: &Lesson,
     goals: &[Goal],
 ) -> Result<Choice<'a>, Box<Grade>> {
-    let mut own = Vec::<(&str, Program)>::new();
-    let mut given = Vec::new();
-    let mut lost = Vec::new();
+    let mut student_programs = Vec::<(&str, Program)>::new();
+    let mut lesson_programs = Vec::new();
+    let mut unreadable = Vec::new();
     let mut others = Vec::new();
     for hand_in in &submission.hand_ins {
         let name = &*hand_in.name;
@@ -122,40 +122,49 @@ fn choose<'a>(
             .clone()
             .and_then(|content| program(content, goals))
         {
-            Ok(found) if is_same(&found.code, starter(lesson)) => given.insert(0, (name, found)),
-            Ok(found) if is_same(&found.code, lesson.protocol()) => given.push((name, found)),
-            Ok(found) if own.iter().any(|known| is_same(&known.1.code, &found.code)) => {}
-            Ok(found) => own.push((name, found)),
-            Err(why) if hand_in.is_lost_work() => lost.push(Grade::unreadable(name.into(), &why)),
+            Ok(found) if is_same_code(&found.code, starter(lesson)) => {
+                lesson_programs.insert(0, (name, found))
+            }
+            Ok(found) if is_same_code(&found.code, lesson.protocol()) => {
+                lesson_programs.push((name, found))
+            }
+            Ok(found)
+                if student_programs
+                    .iter()
+                    .any(|known| is_same_code(&known.1.code, &found.code)) => {}
+            Ok(found) => student_programs.push((name, found)),
+            Err(why) if hand_in.is_unreadable_answer() => {
+                unreadable.push(Grade::unreadable(name.into(), &why))
+            }
             Err(why) => others.push(Grade::unreadable(name.into(), &why)),
         }
     }
-    if own.len() + lost.len() > 1 {
-        let names = own.iter().map(|(name, _)| file_name(name));
-        let names = some_of(names.chain(lost.iter().map(Grade::excuse)));
+    if student_programs.len() + unreadable.len() > 1 {
+        let names = student_programs.iter().map(|(name, _)| file_name(name));
+        let names = abbreviated_list(names.chain(unreadable.iter().map(Grade::name_with_error)));
         let why = format!("there are several different programs ({names})");
         return Err(Grade::ambiguous(submission, &why).into());
-    } else if let Some(grade) = lost.pop() {
+    } else if let Some(grade) = unreadable.pop() {
         return Err(grade.into());
     }
-    if own.is_empty() && !others.is_empty() {
+    if student_programs.is_empty() && !others.is_empty() {
         // The answer may be in one of the other files, so the starter must not earn a zero.
         let why = "it is the lesson's own code";
         others.extend(
-            given
+            lesson_programs
                 .drain(..)
                 .map(|(name, _)| Grade::untested(name.into(), Verdict::Failed, why.into())),
         );
     }
-    let remark = if own.is_empty() {
+    let remark = if student_programs.is_empty() {
         ", which is the lesson's own code"
     } else {
         ""
     };
-    let Some((name, program)) = own.into_iter().chain(given).next() else {
+    let Some((name, program)) = student_programs.into_iter().chain(lesson_programs).next() else {
         return Err(Grade::without_answer(submission, others).into());
     };
-    let note = (!submission.is_loose).then(|| format!("Graded {}{remark}.", file_name(name)));
+    let note = (!submission.is_standalone).then(|| format!("Graded {}{remark}.", file_name(name)));
     Ok(Choice {
         name,
         program,
@@ -165,7 +174,7 @@ fn choose<'a>(
 }
 
 /// Whether two programs differ at most in blank lines and lines of comment.
-fn is_same(a: &str, b: &str) -> bool {
+fn is_same_code(a: &str, b: &str) -> bool {
     let is_code = |line: &&str| !line.is_empty() && !line.trim_start().starts_with('#');
     let [a, b] = [a, b].map(|code| code.lines().map(str::trim_end).filter(is_code));
     a.eq(b)

@@ -28,7 +28,8 @@ pub fn of(suite: &Suite, rows: &[Row]) -> Vec<Explored> {
     rows.iter().filter_map(explored).collect()
 }
 
-/// The page words this in the same way, in `src/workspace/code/editor/results.js`.
+/// A sentence that says what the exploration covered. Keep it worded as on the page, in
+/// `src/workspace/code/editor/results.js`.
 pub fn sentence(rows: &[Explored]) -> Option<String> {
     let covered: Vec<_> = rows.iter().map(|row| row.covered.as_str()).collect();
     (!covered.is_empty()).then(|| format!("Explored: {}.", covered.join("; ")))

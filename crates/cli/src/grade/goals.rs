@@ -5,7 +5,7 @@ use faultline_course::goal::Goal;
 use faultline_course::incident::Incident;
 use faultline_course::suite::{self, Kind, Report, Row, Verdict};
 
-use super::attempt::{Attempt, Judgement};
+use super::attempt::{Attempt, AttemptResult};
 use super::class::Submission;
 use super::hand_in::{Content, HandIn};
 use super::{Args, Grade};
@@ -15,13 +15,14 @@ use crate::jobs::Aborted;
 /// The most links that are replayed for one student.
 const ATTEMPTS_MAX: usize = 100;
 
-/// A grade for each submission, which is to solve the `wanted` among `all` of a lesson's goals.
+/// A grade for each submission. `all` is every goal of the lesson, and `required` lists the goals
+/// that the students must solve.
 pub fn grade(
     args: &Args,
     lesson: &Lesson,
     incident: Option<&Incident>,
     all: &[Goal],
-    wanted: &[Goal],
+    required: &[Goal],
     class: &[Submission],
 ) -> Result<Vec<Grade>, Failure> {
     if args.task.seed != 0 {
@@ -29,12 +30,12 @@ pub fn grade(
     }
     let mut attempts = Vec::new();
     let mut entries = Vec::new();
-    let hand_ins: Vec<_> = class.iter().map(distinct).collect();
+    let hand_ins: Vec<_> = class.iter().map(distinct_hand_ins).collect();
     for hand_in in hand_ins.iter().flatten().flatten() {
         let name = hand_in.name.clone();
         let content = hand_in.content.clone();
         entries.push(
-            match content.map(|content| attempt(content, lesson, incident, all, wanted)) {
+            match content.map(|content| attempt(content, lesson, incident, all, required)) {
                 Ok(Ok(attempt)) => {
                     attempts.push(attempt);
                     Ok(name)
@@ -45,8 +46,8 @@ pub fn grade(
         );
     }
     let mut results = args.parallelism.run(&attempts)?.into_iter();
-    let mut replayed = |name| match results.next().expect("a result for each attempt") {
-        Ok(Ok(judgement)) => judged(name, judgement, all, &args.task.site),
+    let mut grade_next_replay = |name| match results.next().expect("a result for each attempt") {
+        Ok(Ok(result)) => grade_of_attempt(name, result, all, &args.task.site),
         Ok(Err(why)) => Grade::untested(name, Verdict::Failed, why),
         // Only the lesson's own program has run, so the student is not to blame.
         Err(Aborted::Exceeded(why) | Aborted::Unfinished(why)) => {
@@ -54,55 +55,55 @@ pub fn grade(
         }
     };
     let mut grades = entries.into_iter().map(|entry| match entry {
-        Ok(name) => replayed(name),
+        Ok(name) => grade_next_replay(name),
         Err(grade) => grade,
     });
-    let of_student = |(submission, hand_ins): (&Submission, Option<Vec<_>>)| match hand_ins {
-        Some(own) => combined(
+    let grade_student = |(submission, hand_ins): (&Submission, Option<Vec<_>>)| match hand_ins {
+        Some(unique_hand_ins) => combine_grades(
             submission,
-            grades.by_ref().take(own.len()).collect(),
-            wanted,
+            grades.by_ref().take(unique_hand_ins.len()).collect(),
+            required,
         ),
         None => {
             let why = format!("there are more than {ATTEMPTS_MAX} files and links");
             Grade::ambiguous(submission, &why)
         }
     };
-    Ok(class.iter().zip(hand_ins).map(of_student).collect())
+    Ok(class.iter().zip(hand_ins).map(grade_student).collect())
 }
 
 /// A student's hand-ins without repeats; none if there are too many.
-fn distinct(submission: &Submission) -> Option<Vec<&HandIn>> {
-    let mut kept: Vec<&HandIn> = Vec::new();
+fn distinct_hand_ins(submission: &Submission) -> Option<Vec<&HandIn>> {
+    let mut unique: Vec<&HandIn> = Vec::new();
     for hand_in in &submission.hand_ins {
-        if kept.iter().all(|known| known.content != hand_in.content) {
-            kept.push(hand_in);
+        if unique.iter().all(|known| known.content != hand_in.content) {
+            unique.push(hand_in);
         }
-        if kept.len() > ATTEMPTS_MAX {
+        if unique.len() > ATTEMPTS_MAX {
             return None;
         }
     }
-    Some(kept)
+    Some(unique)
 }
 
 /// One grade from a student's best attempt at each goal. The goals are worth the same.
-fn combined(submission: &Submission, grades: Vec<Grade>, wanted: &[Goal]) -> Grade {
+fn combine_grades(submission: &Submission, grades: Vec<Grade>, required: &[Goal]) -> Grade {
     let (mut played, others): (Vec<_>, Vec<_>) =
         grades.into_iter().partition(|grade| grade.error.is_none());
     if played.is_empty() {
         return Grade::without_answer(submission, others);
     }
     played.sort_by_key(|grade| grade.verdict);
-    let mut grade = if submission.is_loose || wanted.len() == 1 {
+    let mut grade = if submission.is_standalone || required.len() == 1 {
         played.remove(0)
     } else {
-        all_goals(submission, &played, wanted)
+        grade_per_goal(submission, &played, required)
     };
     grade.share = grade
         .share
-        .map(|_| grade.runs_passed as f64 / wanted.len() as f64);
+        .map(|_| grade.runs_passed as f64 / required.len() as f64);
     if grade.verdict != Verdict::Passed && !others.is_empty() {
-        grade.leave_out(&others);
+        grade.note_not_counted(&others);
         // Leave the points to a person if a hand-in was undecided, unreadable or damaged, since it
         // may be the missing solution.
         if others
@@ -111,7 +112,7 @@ fn combined(submission: &Submission, grades: Vec<Grade>, wanted: &[Goal]) -> Gra
             || submission
                 .hand_ins
                 .iter()
-                .any(|hand_in| hand_in.is_lost_work() || hand_in.is_damaged)
+                .any(|hand_in| hand_in.is_unreadable_answer() || hand_in.is_damaged)
         {
             grade.share = None;
         }
@@ -120,7 +121,7 @@ fn combined(submission: &Submission, grades: Vec<Grade>, wanted: &[Goal]) -> Gra
 }
 
 /// A grade with a scenario for each goal, taken from the first attempt at it.
-fn all_goals(submission: &Submission, played: &[Grade], wanted: &[Goal]) -> Grade {
+fn grade_per_goal(submission: &Submission, played: &[Grade], required: &[Goal]) -> Grade {
     let best = |goal: &Goal| {
         let mut rows = played.iter().flat_map(|grade| &grade.scenarios);
         rows.find(|row| row.id == goal.id)
@@ -129,14 +130,14 @@ fn all_goals(submission: &Submission, played: &[Grade], wanted: &[Goal]) -> Grad
                 let found = "No attempt was handed in.".to_owned();
                 row(
                     goal,
-                    Judgement::unplayed(goal, Verdict::Failed, found, goal.start.seed),
+                    AttemptResult::unplayed(goal, Verdict::Failed, found, goal.start.seed),
                 )
             })
     };
     // No site is passed, because the links already include its address.
     let mut grade = Grade::tested(
         submission.path.clone(),
-        report(wanted.iter().map(best).collect()),
+        report(required.iter().map(best).collect()),
         "",
     );
     grade.solved = Some(format!(
@@ -152,12 +153,12 @@ fn attempt(
     lesson: &Lesson,
     incident: Option<&Incident>,
     all: &[Goal],
-    wanted: &[Goal],
+    required: &[Goal],
 ) -> Result<Attempt, String> {
     let (run, container) = match content {
         Content::Run(run, container) => (run, container),
         Content::Designs(runs) => {
-            return Ok(Attempt::new(runs, wanted, incident, lesson.protocol()));
+            return Ok(Attempt::new(runs, required, incident, lesson.protocol()));
         }
         Content::Program(_) => {
             return Err("it is a program, but a goal is handed in as a link".to_owned());
@@ -171,8 +172,8 @@ fn attempt(
         ));
     }
     let candidates = match all.iter().find(|goal| goal.id == run.step) {
-        Some(named) if wanted.iter().all(|goal| goal.id != named.id) => {
-            let ids: Vec<_> = wanted.iter().map(|goal| &*goal.id).collect();
+        Some(named) if required.iter().all(|goal| goal.id != named.id) => {
+            let ids: Vec<_> = required.iter().map(|goal| &*goal.id).collect();
             return Err(format!(
                 "the {container} is for goal {}, not {}",
                 named.id,
@@ -180,7 +181,7 @@ fn attempt(
             ));
         }
         Some(named) => std::slice::from_ref(named),
-        None => wanted,
+        None => required,
     };
     Ok(Attempt::new(
         vec![*run],
@@ -190,36 +191,36 @@ fn attempt(
     ))
 }
 
-fn judged(name: String, judgement: Judgement, goals: &[Goal], site: &str) -> Grade {
-    let goal = goals.iter().find(|goal| goal.id == judgement.goal);
+fn grade_of_attempt(name: String, result: AttemptResult, goals: &[Goal], site: &str) -> Grade {
+    let goal = goals.iter().find(|goal| goal.id == result.goal);
     let goal = goal.expect("one of the lesson's goals");
-    let verdict = judgement.verdict;
-    let solved = (verdict == Verdict::Passed).then(|| judgement.found.clone());
+    let verdict = result.verdict;
+    let solved = (verdict == Verdict::Passed).then(|| result.found.clone());
     Grade {
         solved,
-        ..Grade::tested(name, report(vec![row(goal, judgement)]), site)
+        ..Grade::tested(name, report(vec![row(goal, result)]), site)
     }
 }
 
-fn row(goal: &Goal, judgement: Judgement) -> Row {
-    let verdict = judgement.verdict;
+fn row(goal: &Goal, result: AttemptResult) -> Row {
+    let verdict = result.verdict;
     let failure = suite::Failure {
         verdict,
         kind: Kind::Goal,
-        seed: judgement.seed,
+        seed: result.seed,
         expected: goal.title.clone(),
-        found: judgement.found,
-        at_ms: judgement.at_ms,
+        found: result.found,
+        at_ms: result.at_ms,
         line: None,
         traceback: Vec::new(),
-        schedule: judgement.schedule,
-        link: judgement.link,
+        schedule: result.schedule,
+        link: result.link,
     };
     Row {
         id: goal.id.clone(),
         name: goal.id.clone(),
         detail: goal.title.clone(),
-        seeds: vec![judgement.seed],
+        seeds: vec![result.seed],
         runs: vec![verdict],
         failure: (verdict != Verdict::Passed).then_some(failure),
     }

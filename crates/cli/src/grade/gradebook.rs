@@ -3,8 +3,9 @@
 //! The layouts are those of Canvas's `lib/gradebook_exporter.rb` and Moodle's
 //! `mod/assign/gradingtable.php`.
 //!
-//! An import can put back whatever the file holds, even a blank, over marks that were entered after
-//! the export. The result therefore leaves out what grading did not fill in.
+//! Importing the file can overwrite marks that were entered after the export with whatever the file
+//! holds, even a blank. The result therefore leaves out the rows and columns that grading did not
+//! fill in.
 
 mod layout;
 mod roster;
@@ -21,7 +22,7 @@ use self::sheet::{Edits, Sheet};
 use super::Grade;
 use super::class::Submission;
 use super::hand_in::HandIn;
-use super::mark::some_of;
+use super::mark::abbreviated_list;
 use super::owner::Platform;
 use crate::failure::{Failure, one_line, say};
 use crate::input;
@@ -59,7 +60,7 @@ pub struct Gradebook {
     sheet: Sheet,
     layout: Layout,
     /// Whether the result keeps the rows and columns that were not filled in.
-    is_whole: bool,
+    keeps_everything: bool,
 }
 
 impl Gradebook {
@@ -72,7 +73,7 @@ impl Gradebook {
         Ok(Self {
             sheet,
             layout,
-            is_whole: options.whole_gradebook,
+            keeps_everything: options.whole_gradebook,
         })
     }
 
@@ -86,7 +87,7 @@ impl Gradebook {
         if class.iter().any(is_listed) {
             return Ok(());
         }
-        let described = |submission: &Submission| match &submission.hand_ins[..] {
+        let describe = |submission: &Submission| match &submission.hand_ins[..] {
             [
                 HandIn {
                     name,
@@ -98,34 +99,34 @@ impl Gradebook {
         };
         Err(Failure::Refused(format!(
             "no hand-in matches a student in the gradebook: {}",
-            some_of(class.iter().map(described))
+            abbreviated_list(class.iter().map(describe))
         )))
     }
 
     /// The filled-in file. Says on standard error what is left for the instructor to do.
     pub fn filled(&self, grades: &[Grade]) -> String {
-        let mut claims: BTreeMap<usize, Vec<&Grade>> = BTreeMap::new();
+        let mut grades_by_row: BTreeMap<usize, Vec<&Grade>> = BTreeMap::new();
         for grade in grades {
             let rows = self.rows_of(&grade.mark.owner);
             for row in rows
                 .inspect_err(|why| note(&grade.name, why))
                 .unwrap_or_default()
             {
-                claims.entry(row).or_default().push(grade);
+                grades_by_row.entry(row).or_default().push(grade);
             }
         }
         let mut edits = Edits::new();
         let mut absent = Vec::new();
         for &row in &self.layout.students {
-            let who = self.layout.name(&self.sheet.rows[row]);
-            match claims.get(&row).map(Vec::as_slice) {
-                None => absent.push(who),
-                Some([grade]) => self.enter(row, &who, grade, &mut edits),
-                Some(_) => note(&who, "left unchanged, because several hand-ins match"),
+            let student = self.layout.name(&self.sheet.rows[row]);
+            match grades_by_row.get(&row).map(Vec::as_slice) {
+                None => absent.push(student),
+                Some([grade]) => self.enter_grade(row, &student, grade, &mut edits),
+                Some(_) => note(&student, "left unchanged, because several hand-ins match"),
             }
         }
         if !absent.is_empty() {
-            note("no hand-in, so left unchanged", &some_of(absent));
+            note("no hand-in, so left unchanged", &abbreviated_list(absent));
         }
         self.note_replaced_feedback(&edits);
         if self.layout.lacks_feedback() {
@@ -144,7 +145,7 @@ impl Gradebook {
             "Entered points for {count} of {students} under {heading:?}, out of {}.",
             self.max_points()
         ));
-        if self.is_whole {
+        if self.keeps_everything {
             return self.sheet.edited(&edits);
         }
         let students = edits.keys().map(|&(row, _)| row);
@@ -162,34 +163,37 @@ impl Gradebook {
             let is_replaced = Some(column) == self.layout.feedback && !old.is_empty() && old != new;
             is_replaced.then(|| self.layout.name(cells))
         });
-        let students = some_of(replaced);
+        let students = abbreviated_list(replaced);
         if !students.is_empty() {
             note("earlier feedback is replaced", &students);
         }
     }
 
-    fn enter(&self, row: usize, who: &str, grade: &Grade, edits: &mut Edits) {
+    fn enter_grade(&self, row: usize, student: &str, grade: &Grade, edits: &mut Edits) {
         let mark = &grade.mark;
         let layout = &self.layout;
         let cells = &self.sheet.rows[row];
         let old = &cells[layout.points].text;
         if !old.is_empty() && number(old).is_none() {
-            return note(who, &format!("left as {old}"));
+            return note(student, &format!("left as {old}"));
         } else if self.cell(row, "Grade can be changed") == "No" {
-            return note(who, "left unchanged, because Moodle has locked the grade");
+            return note(
+                student,
+                "left unchanged, because Moodle has locked the grade",
+            );
         }
         if let Some(points) = mark.points {
             let new = points.to_string().replace('.', layout.decimal_mark);
             if number(old).is_some_and(|old| old != points) {
-                note(who, &format!("changed from {old} to {new}"));
+                note(student, &format!("changed from {old} to {new}"));
             }
             edits.insert((row, layout.points), new);
-            self.note_doubts(row, who, grade);
+            self.note_caveats(row, student, grade);
         } else {
-            note(who, &mark.feedback);
+            note(student, &mark.feedback);
             if !old.is_empty() {
                 note(
-                    who,
+                    student,
                     &format!("left as {old}, which may be for an earlier hand-in"),
                 );
             }
@@ -206,7 +210,7 @@ impl Gradebook {
     }
 
     /// Notes anything that might make the instructor change the points that were entered.
-    fn note_doubts(&self, row: usize, who: &str, grade: &Grade) {
+    fn note_caveats(&self, row: usize, student: &str, grade: &Grade) {
         let owner = &grade.mark.owner;
         let status = self.cell(row, "Status");
         if owner.platform == Some(Platform::Canvas)
@@ -214,18 +218,18 @@ impl Gradebook {
         {
             let advice = "if that is a group, enter its other members' points";
             note(
-                who,
+                student,
                 &format!("the hand-in is named {:?}; {advice}", owner.name),
             );
         }
         if owner.is_late || status.contains(" late") {
-            note(who, "handed in late; no penalty was applied");
+            note(student, "handed in late; no penalty was applied");
         }
         if status.starts_with("Draft") {
-            note(who, "graded, although the hand-in is still a draft");
+            note(student, "graded, although the hand-in is still a draft");
         }
-        if let Some(files) = &grade.left_out {
-            note(who, files);
+        if let Some(files) = &grade.not_counted_note {
+            note(student, files);
         }
     }
 

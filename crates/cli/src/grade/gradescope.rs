@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::junit::details;
 use super::{Grade, found};
 
-const LATER: &str = "The results appear when the grades are published.";
+const WITHHELD_NOTICE: &str = "The results appear when the grades are published.";
 
 pub fn results(grade: &Grade, has_private_runs: bool) -> Value {
     // A failure's seed and link would give away the private runs while students can resubmit.
@@ -17,8 +17,11 @@ pub fn results(grade: &Grade, has_private_runs: bool) -> Value {
         (None, _) => "Not marked automatically, because a test reached no verdict. Tell your \
                       instructor."
             .to_owned(),
-        (_, Some(error)) => format!("Your program has an error: {}\n{LATER}", found(error)),
-        (_, None) => format!("Your program was tested. {LATER}"),
+        (_, Some(error)) => format!(
+            "Your program has an error: {}\n{WITHHELD_NOTICE}",
+            found(error)
+        ),
+        (_, None) => format!("Your program was tested. {WITHHELD_NOTICE}"),
     };
     let visibility = if is_withheld {
         "after_published"
@@ -45,8 +48,9 @@ pub fn results(grade: &Grade, has_private_runs: bool) -> Value {
 
 /// The error that ended the very first run, such as a syntax error or a failed import.
 ///
-/// It is safe to show to the student. That run is one that the page also makes, and it precedes
-/// every private run, so a program cannot leak those by putting what it has seen into an exception.
+/// This error is safe to show to the student. The first run is one that the page also makes, and it
+/// precedes every private run, so a program cannot leak a private run by putting what it has seen
+/// into an exception.
 fn error_in_first_run(grade: &Grade) -> Option<&Failure> {
     let first = grade.scenarios.first()?;
     let failure = first.failure.as_ref()?;

@@ -10,17 +10,18 @@ use faultline_storage::backup::Backup;
 use super::{designs, links};
 use crate::program;
 
-const PROGRAMS: &[&str] = &["py", "star"];
+const PROGRAM_EXTENSIONS: &[&str] = &["py", "star"];
 const STUDIO: &str = "studio";
 
 pub struct HandIn {
-    /// Its path, or the start of its link.
+    /// The file's path, or the start of the link.
     pub name: String,
-    /// Its content, or why it cannot be read.
+    /// The parsed content, or why it cannot be read.
     pub content: Result<Content, String>,
-    /// It is a link or a design that has been cut short or altered, as by wrapping a line.
+    /// Whether this is a link or a design that has been cut short or altered, as by wrapping a
+    /// line.
     pub is_damaged: bool,
-    /// It is a program's file with nothing in it.
+    /// Whether this is a program file with nothing in it.
     is_blank: bool,
 }
 
@@ -36,10 +37,11 @@ impl HandIn {
     }
 
     /// Whether this hand-in is unreadable but, unlike a README, may well be the student's answer.
-    pub fn is_lost_work(&self) -> bool {
+    pub fn is_unreadable_answer(&self) -> bool {
         self.content.is_err()
             && !self.is_blank
-            && (has_extension(&self.name, PROGRAMS) || has_extension(&self.name, &["zip"]))
+            && (has_extension(&self.name, PROGRAM_EXTENSIONS)
+                || has_extension(&self.name, &["zip"]))
     }
 
     /// The size of the program or the designs in its link.
@@ -59,7 +61,7 @@ impl HandIn {
 #[derive(Clone, PartialEq)]
 pub enum Content {
     Program(Program),
-    /// A run, and the name of its container in messages.
+    /// A run, and what messages call its source: "link" or "run file".
     Run(Box<Run>, &'static str),
     /// Attempts at briefs, of which the best counts.
     Designs(Vec<Run>),
@@ -67,7 +69,7 @@ pub enum Content {
 
 #[derive(Clone, PartialEq)]
 pub struct Program {
-    /// Its name in messages.
+    /// The program's name in messages.
     pub file: String,
     pub code: String,
 }
@@ -92,13 +94,14 @@ pub struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    /// A file is one hand-in, unless it lists several links or is a backup of several goals.
+    /// Reads the hand-ins in a file. A file is one hand-in, unless it lists several links or is a
+    /// backup of several goals.
     pub fn file(&self, name: &str, bytes: &[u8], links_max: usize) -> Result<Vec<HandIn>, String> {
-        let named = |content| HandIn::new(name, content);
+        let hand_in_with = |content| HandIn::new(name, content);
         let design = |runs: Result<Vec<Run>, String>| {
             Ok(vec![HandIn {
                 is_damaged: runs.is_err(),
-                ..named(runs.map(Content::Designs))
+                ..hand_in_with(runs.map(Content::Designs))
             }])
         };
         let text = decode(bytes);
@@ -108,21 +111,23 @@ impl Reader<'_> {
             return design(Err(why.to_string()));
         }
         let text = text.map_err(|why| {
-            if has_extension(name, PROGRAMS) || has_extension(name, &["txt", "md", "json"]) {
+            if has_extension(name, PROGRAM_EXTENSIONS)
+                || has_extension(name, &["txt", "md", "json"])
+            {
                 why.to_string()
             } else {
-                self.unknown_kind()
+                self.unknown_kind_message()
             }
         })?;
         let is_markup = has_extension(name, &["html", "htm"]) || text.starts_with(r"{\rtf");
-        if has_extension(name, PROGRAMS) {
+        if has_extension(name, PROGRAM_EXTENSIONS) {
             return match text.len() {
                 length if length > MAX_CODE_BYTES => Err(format!(
                     "it has {length} bytes; the limit for a program is {MAX_CODE_BYTES}"
                 )),
                 _ => Ok(vec![HandIn {
                     is_blank: text.trim().is_empty(),
-                    ..named(program(&file_name(name), text, "the file is empty"))
+                    ..hand_in_with(program(&file_name(name), text, "the file is empty"))
                 }]),
             };
         } else if is_markup {
@@ -130,38 +135,42 @@ impl Reader<'_> {
             // Links are deduplicated per table row, because different students' rows may have equal
             // links.
             let links = text.split("<tr").flat_map(|row| self.links_in(row));
-            return self.listed(name, links.zip(1..), links_max);
+            return self.hand_ins_for_links(name, links.zip(1..), links_max);
         } else if text.trim_start().starts_with('{') {
-            return Ok(self.json(&text)?.into_iter().map(named).collect());
+            return Ok(self
+                .read_json(&text)?
+                .into_iter()
+                .map(hand_in_with)
+                .collect());
         } else if self.is_design(name, &text) {
             return design(designs::in_file(self.goals, &text));
         }
         // In a class's list, equal links may be different students', so they all count.
-        let mut written = text.lines().map(str::trim).filter(|line| !line.is_empty());
-        let only = written
+        let mut non_blank = text.lines().map(str::trim).filter(|line| !line.is_empty());
+        let repeated_line = non_blank
             .next()
-            .filter(|first| written.all(|line| line == *first));
-        let lines = only.unwrap_or(&text).lines().zip(1..);
+            .filter(|first| non_blank.all(|line| line == *first));
+        let lines = repeated_line.unwrap_or(&text).lines().zip(1..);
         let links =
             lines.flat_map(|(line, number)| self.links_in(line).map(move |link| (link, number)));
-        self.listed(name, links, links_max)
+        self.hand_ins_for_links(name, links, links_max)
     }
 
     /// A hand-in for each of a file's numbered links.
-    fn listed<'t>(
+    fn hand_ins_for_links<'t>(
         &self,
         name: &str,
         links: impl Iterator<Item = (&'t str, usize)>,
         links_max: usize,
     ) -> Result<Vec<HandIn>, String> {
         match links.take(links_max + 1).collect::<Vec<_>>()[..] {
-            [] => Err(self.unknown_kind()),
-            [(link, _)] => Ok(vec![self.linked(name, link)]),
+            [] => Err(self.unknown_kind_message()),
+            [(link, _)] => Ok(vec![self.link_hand_in(name, link)]),
             ref links if links.len() > links_max => {
                 Err(format!("it has more than {links_max} links"))
             }
             ref links => Ok((links.iter())
-                .map(|(link, number)| self.linked(&format!("{name}:{number}"), link))
+                .map(|(link, number)| self.link_hand_in(&format!("{name}:{number}"), link))
                 .collect()),
         }
     }
@@ -174,7 +183,7 @@ impl Reader<'_> {
         self.has_brief() && (has_extension(name, &["toml"]) || text.contains("[[part]]"))
     }
 
-    fn unknown_kind(&self) -> String {
+    fn unknown_kind_message(&self) -> String {
         match self.goals {
             [] => "it is not a .py program, a link, a run file or a backup".to_owned(),
             _ if self.has_brief() => {
@@ -184,7 +193,7 @@ impl Reader<'_> {
         }
     }
 
-    fn json(&self, text: &str) -> Result<Vec<Result<Content, String>>, String> {
+    fn read_json(&self, text: &str) -> Result<Vec<Result<Content, String>>, String> {
         if !text.contains("\"Faultline progress\"") {
             let saved = SavedRun::from_file(text, &|slug| self.opening(slug));
             let run = saved.map_err(|why| why.to_string())?.run;
@@ -213,7 +222,7 @@ impl Reader<'_> {
     fn in_backup(&self, goal: &Goal, backup: &Backup) -> Option<Result<Content, String>> {
         let solved = backup
             .goal_link(self.slug, &goal.id)
-            .map(|link| self.link(&link));
+            .map(|link| self.read_link(&link));
         let mut runs = designs::in_backup(goal, backup);
         if runs.is_empty() {
             return solved;
@@ -244,15 +253,15 @@ impl Reader<'_> {
         runs.chain(step)
     }
 
-    pub fn linked(&self, name: &str, link: &str) -> HandIn {
-        let content = self.link(link);
+    pub fn link_hand_in(&self, name: &str, link: &str) -> HandIn {
+        let content = self.read_link(link);
         HandIn {
             is_damaged: content.is_err() && link_in(link).is_some(),
             ..HandIn::new(name, content)
         }
     }
 
-    fn link(&self, link: &str) -> Result<Content, String> {
+    fn read_link(&self, link: &str) -> Result<Content, String> {
         if link_in(link).is_none() && Address::step_in(link).is_some() {
             return Err("the link only opens the task, and holds no attempt".to_owned());
         }

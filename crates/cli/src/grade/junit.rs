@@ -24,7 +24,7 @@ struct Problem {
 }
 
 pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
-    let whole = if grades.is_of_goals {
+    let fallback_name = if grades.is_for_goals {
         "The attempt"
     } else {
         "The program"
@@ -32,7 +32,7 @@ pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
     let suites: Vec<_> = grades
         .hand_ins
         .iter()
-        .map(|grade| (grade, cases(grade, whole)))
+        .map(|grade| (grade, cases(grade, fallback_name)))
         .collect();
     let mut xml = Writer::new_with_indent(&mut *out, ' ', 2);
     xml.write_event(Event::Decl(BytesDecl::new("1.0", Some("UTF-8"), None)))?;
@@ -41,36 +41,36 @@ pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
     xml.create_element("testsuites")
         .with_attributes(head.iter().map(|(name, value)| (*name, value.as_str())))
         .write_inner_content(|xml| {
-            (suites.iter()).try_for_each(|(grade, cases)| suite(xml, &grade.name, cases))
+            (suites.iter()).try_for_each(|(grade, cases)| write_suite(xml, &grade.name, cases))
         })?;
     writeln!(out)
 }
 
-fn suite<W: Write>(xml: &mut Writer<W>, hand_in: &str, cases: &[Case]) -> io::Result<()> {
+fn write_suite<W: Write>(xml: &mut Writer<W>, hand_in: &str, cases: &[Case]) -> io::Result<()> {
     let head = attributes(hand_in, cases.iter());
     xml.create_element("testsuite")
         .with_attributes(head.iter().map(|(name, value)| (*name, value.as_str())))
         .write_inner_content(|xml| {
             cases
                 .iter()
-                .try_for_each(|test_case| case(xml, hand_in, test_case))
+                .try_for_each(|test_case| write_case(xml, hand_in, test_case))
         })?;
     Ok(())
 }
 
-fn case<W: Write>(xml: &mut Writer<W>, hand_in: &str, case: &Case) -> io::Result<()> {
+fn write_case<W: Write>(xml: &mut Writer<W>, hand_in: &str, case: &Case) -> io::Result<()> {
     let element = xml.create_element("testcase").with_attributes([
-        ("name", legal(case.name).as_str()),
-        ("classname", &legal(hand_in)),
+        ("name", xml_safe(case.name).as_str()),
+        ("classname", &xml_safe(hand_in)),
     ]);
     let Some(problem) = &case.problem else {
         return element.write_empty().map(drop);
     };
-    let details: Vec<_> = problem.details.iter().map(|line| legal(line)).collect();
+    let details: Vec<_> = problem.details.iter().map(|line| xml_safe(line)).collect();
     let kind = (problem.element != "skipped").then_some(("type", problem.kind));
     let written = element.write_inner_content(|xml| {
         xml.create_element(problem.element)
-            .with_attribute(("message", legal(&problem.message).as_str()))
+            .with_attribute(("message", xml_safe(&problem.message).as_str()))
             .with_attributes(kind)
             .write_text_content(BytesText::new(&details.join("\n")))
             .map(drop)
@@ -90,7 +90,7 @@ fn attributes<'a>(
             .to_string()
     };
     [
-        ("name", legal(name)),
+        ("name", xml_safe(name)),
         ("tests", cases.clone().count().to_string()),
         ("failures", count("failure")),
         ("errors", count("error")),
@@ -98,10 +98,11 @@ fn attributes<'a>(
     ]
 }
 
-/// `whole` names the only case of a hand-in that has no results.
-fn cases<'a>(grade: &'a Grade, whole: &'a str) -> Vec<Case<'a>> {
+/// The test cases of one hand-in. A hand-in without results has a single case, called
+/// `fallback_name`.
+fn cases<'a>(grade: &'a Grade, fallback_name: &'a str) -> Vec<Case<'a>> {
     let unreadable = grade.error.iter().map(|error| Case {
-        name: whole,
+        name: fallback_name,
         problem: Some(Problem {
             element: "error",
             kind: grade.verdict.name(),
@@ -126,7 +127,7 @@ fn problem(row: &Row) -> Option<Problem> {
         });
     };
     let (element, kind) = match (failure.verdict, failure.kind) {
-        // Services count a skipped test as a success.
+        // CI services count a skipped test as a success, so an undecided one is an error.
         (Verdict::Undecided, _) => ("error", Verdict::Undecided.name()),
         (_, Kind::Error) => ("error", Kind::Error.name()),
         (_, kind) => ("failure", kind.name()),
@@ -150,7 +151,8 @@ pub fn details(failure: &Failure) -> Vec<String> {
     details
 }
 
-/// XML cannot hold control characters or these two code points, even escaped.
-fn legal(text: &str) -> String {
+/// Escapes control characters and replaces U+FFFE and U+FFFF, none of which XML can hold, even as
+/// character references.
+fn xml_safe(text: &str) -> String {
     one_line(text).replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}")
 }

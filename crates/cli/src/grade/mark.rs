@@ -1,4 +1,4 @@
-//! Points and feedback.
+//! Turning a grade into points and a line of feedback for the student.
 
 use serde::Serialize;
 
@@ -11,12 +11,12 @@ use crate::failure::one_line;
 pub struct Mark {
     #[serde(flatten)]
     pub owner: Owner,
-    /// None if somebody must look at the hand-in.
+    /// The points earned, or `None` if the hand-in must be marked by hand.
     pub points: Option<f64>,
     pub max_points: f64,
     /// One line for the student.
     pub feedback: String,
-    /// Whether text output includes it. A learner who tests one file does not need it.
+    /// Whether the text output includes this mark. A learner who tests one file does not need it.
     #[serde(skip)]
     pub is_shown: bool,
 }
@@ -67,8 +67,8 @@ fn feedback(grade: &Grade) -> String {
     sentences.join(" ")
 }
 
-/// The first few of what may be a long list.
-pub fn some_of(items: impl IntoIterator<Item = String>) -> String {
+/// Joins the first few items of what may be a long list, and counts the rest.
+pub fn abbreviated_list(items: impl IntoIterator<Item = String>) -> String {
     let mut items = items.into_iter();
     let first = items.by_ref().take(8).collect::<Vec<_>>().join("; ");
     match items.count() {

@@ -72,11 +72,13 @@ impl Owner {
             ..Self::named(&name)
         };
         if let ["anon", code, rest @ ..] | ["LATE", "anon", code, rest @ ..] = words {
-            return follows_user(rest).then(|| owner(format!("anon_{code}"), words[0] == "LATE"));
+            return can_follow_user_id(rest)
+                .then(|| owner(format!("anon_{code}"), words[0] == "LATE"));
         }
         let at = user_position(words)?;
         let is_late = at > 1 && words[at - 1].eq_ignore_ascii_case("late");
-        let may_end_name = !is_late && is_short(words[at]) && follows_user(&words[at + 2..]);
+        let may_end_name =
+            !is_late && is_short_id(words[at]) && can_follow_user_id(&words[at + 2..]);
         Some(Self {
             id: Some(words[at].to_owned()),
             other_id: may_end_name.then(|| words[at + 1].to_owned()),
@@ -99,18 +101,19 @@ pub fn only_resemble_canvas(stems: &BTreeSet<String>) -> bool {
         user_position(&words).map(|at| (words[at], words[at + 1]))
     });
     let ids: Vec<_> = ids.collect();
-    let is_like_first =
+    let matches_first =
         |&(user, file): &(&str, &str)| user == ids[0].0 && (user.len() == 1 || file == ids[0].1);
-    ids.len() > 1 && ids.iter().all(is_like_first)
+    ids.len() > 1 && ids.iter().all(matches_first)
 }
 
 /// Which of a name's words is Canvas's user ID.
 fn user_position(words: &[&str]) -> Option<usize> {
-    let at = (1..words.len()).find(|&at| is_id(words[at]) && follows_user(&words[at + 1..]))?;
+    let at =
+        (1..words.len()).find(|&at| is_id(words[at]) && can_follow_user_id(&words[at + 1..]))?;
     (!starts_with_date(&words[at..])).then_some(at)
 }
 
-fn follows_user(words: &[&str]) -> bool {
+fn can_follow_user_id(words: &[&str]) -> bool {
     matches!(words, [file, _, ..] if is_id(file)) || matches!(words, ["link.html" | "text.html"])
 }
 
@@ -124,7 +127,7 @@ fn starts_with_date(words: &[&str]) -> bool {
 }
 
 /// Whether a number is as likely to be part of a name as to be a user ID.
-pub fn is_short(id: &str) -> bool {
+pub fn is_short_id(id: &str) -> bool {
     id.len() <= 2
 }
 

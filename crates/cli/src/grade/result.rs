@@ -7,9 +7,9 @@ use super::class::Submission;
 use super::credit;
 use super::explored::Explored;
 use super::hand_in::file_name;
-use super::mark::{Mark, some_of};
+use super::mark::{Mark, abbreviated_list};
 
-/// The results of a call, as JSON shows them.
+/// The results of one call of `faultline grade`, as JSON shows them.
 #[derive(Serialize)]
 pub struct Grades<'a> {
     pub lesson: &'a str,
@@ -20,16 +20,16 @@ pub struct Grades<'a> {
     pub total: usize,
     pub hand_ins: Vec<Grade>,
     #[serde(skip)]
-    pub is_of_goals: bool,
+    pub is_for_goals: bool,
 }
 
 /// The result of one student or hand-in.
 #[derive(Serialize)]
 pub struct Grade {
-    /// Its path or link.
+    /// The hand-in's path or link.
     pub name: String,
     pub verdict: Verdict,
-    /// Why it has no test results.
+    /// Why the hand-in has no test results.
     pub error: Option<String>,
     /// Whether `error` blames the hand-in itself, as empty, ambiguous or unreadable.
     #[serde(skip)]
@@ -42,7 +42,7 @@ pub struct Grade {
     /// The coverage of exploration, if it began.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub exploration: Vec<Explored>,
-    /// The lines that no test ran, if it is a program that passed.
+    /// For a program that passed, the lines that no test ran.
     pub untested_lines: Option<Vec<u32>>,
     /// The index of the scenario with the most serious failure.
     #[serde(skip)]
@@ -59,7 +59,7 @@ pub struct Grade {
     /// For a grade that did not pass, the note that lists the student's files that were not
     /// counted.
     #[serde(skip)]
-    pub left_out: Option<String>,
+    pub not_counted_note: Option<String>,
     #[serde(flatten)]
     pub mark: Mark,
 }
@@ -73,8 +73,8 @@ impl Grade {
         }
         let (runs_passed, runs) = report.score();
         let worst = report.worst().map(|(row, _)| &row.id);
-        let is_open =
-            report.verdict == Verdict::Undecided || report.rows.iter().any(credit::is_open);
+        let is_undecided = report.verdict == Verdict::Undecided
+            || report.rows.iter().any(credit::has_undecided_run);
         Self {
             name,
             verdict: report.verdict,
@@ -88,9 +88,9 @@ impl Grade {
             exploration: Vec::new(),
             untested_lines: None,
             solved: None,
-            share: (!is_open).then_some(f64::from(report.verdict == Verdict::Passed)),
+            share: (!is_undecided).then_some(f64::from(report.verdict == Verdict::Passed)),
             notes: Vec::new(),
-            left_out: None,
+            not_counted_note: None,
             mark: Mark::default(),
         }
     }
@@ -111,7 +111,7 @@ impl Grade {
             solved: None,
             share: (verdict == Verdict::Failed).then_some(0.0),
             notes: Vec::new(),
-            left_out: None,
+            not_counted_note: None,
             mark: Mark::default(),
         }
     }
@@ -138,7 +138,7 @@ impl Grade {
         let why = match untested.len() {
             0 => "empty: no file was handed in".to_owned(),
             1 => return untested.remove(0),
-            _ => some_of(untested.iter().map(Self::excuse)),
+            _ => abbreviated_list(untested.iter().map(Self::name_with_error)),
         };
         let verdict = untested
             .iter()
@@ -155,16 +155,19 @@ impl Grade {
     }
 
     /// Names the student's other files, in case the answer is in one of them.
-    pub fn leave_out(&mut self, others: &[Self]) {
+    pub fn note_not_counted(&mut self, others: &[Self]) {
         if self.verdict != Verdict::Passed && !others.is_empty() {
-            let note = format!("Not counted: {}.", some_of(others.iter().map(Self::excuse)));
+            let note = format!(
+                "Not counted: {}.",
+                abbreviated_list(others.iter().map(Self::name_with_error))
+            );
             self.notes.push(note.clone());
-            self.left_out = Some(note);
+            self.not_counted_note = Some(note);
         }
     }
 
-    /// Its file's name, and why that file has no results.
-    pub fn excuse(&self) -> String {
+    /// The hand-in's file name, followed by the reason why it has no results.
+    pub fn name_with_error(&self) -> String {
         let why = self.error.as_deref().unwrap_or_default();
         format!("{} ({why})", file_name(&self.name))
     }

@@ -64,7 +64,7 @@ impl Task {
     }
 
     /// The goals that are to be solved; none if an exercise is to be graded.
-    pub fn wanted_goals(&self, lesson: &Lesson, all: &[Goal]) -> Result<Vec<Goal>, Failure> {
+    pub fn required_goals(&self, lesson: &Lesson, all: &[Goal]) -> Result<Vec<Goal>, Failure> {
         let has_only_goals = !all.is_empty() && lesson.steps.iter().all(|step| !step.by_code);
         let ids = match &self.step {
             Some(id) if has_only_goals || all.iter().any(|goal| goal.id == *id) => {
@@ -74,7 +74,7 @@ impl Task {
             _ => &self.goal,
         };
         for id in ids {
-            crate::goal::named(all, id)?;
+            crate::goal::goal_named(all, id)?;
         }
         Ok(all
             .iter()

@@ -8,13 +8,14 @@ use faultline_systems::text::pluralise;
 use super::{Grade, Grades, explored, found, untested};
 use crate::failure::one_line;
 
-/// A single hand-in is shown scenario by scenario; of several, only each one's worst failure.
+/// Writes the grades as text. A single hand-in is shown scenario by scenario. If there are several,
+/// only each one's worst failure is shown.
 pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
     for grade in &grades.hand_ins {
         match &grade.scenarios[..] {
-            [goal] if grades.is_of_goals => attempt(grade, goal, grades.total == 1, out)?,
-            [_, ..] if grades.is_of_goals => attempts(grade, out)?,
-            _ => program(grade, grades.total == 1, out)?,
+            [goal] if grades.is_for_goals => write_attempt(grade, goal, grades.total == 1, out)?,
+            [_, ..] if grades.is_for_goals => write_attempts(grade, out)?,
+            _ => write_program(grade, grades.total == 1, out)?,
         }
         if grade.verdict == Verdict::Passed
             && let Some(covered) = explored::sentence(&grade.exploration)
@@ -25,13 +26,13 @@ pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
             writeln!(out, "  {note}")?;
         }
         if grade.mark.is_shown {
-            writeln!(out, "  {}", one_line(&points(grade)))?;
+            writeln!(out, "  {}", one_line(&points_line(grade)))?;
         }
     }
     let total = pluralise(grades.total, "hand-in");
     let task = match grades.step {
         "" => String::new(),
-        id if grades.is_of_goals => format!(", goal {id}"),
+        id if grades.is_for_goals => format!(", goal {id}"),
         id => format!(", step {id}"),
     };
     writeln!(
@@ -41,17 +42,17 @@ pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
     )
 }
 
-fn points(grade: &Grade) -> String {
+fn points_line(grade: &Grade) -> String {
     let mark = &grade.mark;
-    let who = if mark.owner.name.is_empty() {
+    let student = if mark.owner.name.is_empty() {
         "Result"
     } else {
         &mark.owner.name
     };
     let late = if mark.owner.is_late { " (late)" } else { "" };
     let line = match mark.points {
-        Some(points) => format!("{who}{late}: {points} of {} points.", mark.max_points),
-        None => format!("{who}{late}: to be marked by hand."),
+        Some(points) => format!("{student}{late}: {points} of {} points.", mark.max_points),
+        None => format!("{student}{late}: to be marked by hand."),
     };
     grade
         .notes
@@ -59,17 +60,17 @@ fn points(grade: &Grade) -> String {
         .fold(line, |line, note| line + " " + note)
 }
 
-fn program(grade: &Grade, in_full: bool, out: &mut dyn Write) -> io::Result<()> {
+fn write_program(grade: &Grade, in_full: bool, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}", one_line(&headline(grade)))?;
     match (&grade.error, grade.worst()) {
         (Some(error), _) => writeln!(out, "  {}", one_line(error)),
-        _ if in_full => scenarios(grade, out),
-        (_, Some((row, failure))) => explain(row, failure, out),
+        _ if in_full => write_scenarios(grade, out),
+        (_, Some((row, failure))) => write_failure(row, failure, out),
         _ => Ok(()),
     }
 }
 
-fn attempts(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
+fn write_attempts(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}: {}", one_line(&grade.name), grade.verdict.name())?;
     grade.scenarios.iter().try_for_each(|goal| {
         let found = goal
@@ -80,7 +81,12 @@ fn attempts(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
     })
 }
 
-fn attempt(grade: &Grade, goal: &Row, with_link: bool, out: &mut dyn Write) -> io::Result<()> {
+fn write_attempt(
+    grade: &Grade,
+    goal: &Row,
+    with_link: bool,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let name = one_line(&grade.name);
     let failure = goal.failure.as_ref();
     writeln!(out, "{name}: {} (goal {})", grade.verdict.name(), goal.id)?;
@@ -111,10 +117,11 @@ fn headline(grade: &Grade) -> String {
 }
 
 /// Definitions for a learner who sees test results before the lesson that introduces these terms.
-const TERMS: &str = "  Safety: nothing bad ever happens. Liveness: something good happens in time.";
-const SEED: &str = "  A seed fixes a run's random choices, so that the run can be repeated.";
+const TERMS_NOTE: &str =
+    "  Safety: nothing bad ever happens. Liveness: something good happens in time.";
+const SEED_NOTE: &str = "  A seed fixes a run's random choices, so that the run can be repeated.";
 
-fn scenarios(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
+fn write_scenarios(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
     for row in &grade.scenarios {
         let verdict = if row.runs.is_empty() {
             "not run"
@@ -137,7 +144,7 @@ fn scenarios(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
         {
             explained.push(&failure.found);
             writeln!(out)?;
-            explain(row, failure, out)?;
+            write_failure(row, failure, out)?;
             for (at, command) in &failure.schedule {
                 writeln!(out, "    {at:>8}  {}", one_line(command))?;
             }
@@ -146,9 +153,9 @@ fn scenarios(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
     for row in &grade.exploration {
         writeln!(out, "\n  Limits of \"{}\": {}", row.name, row.limits)?;
     }
-    writeln!(out, "\n{TERMS}")?;
+    writeln!(out, "\n{TERMS_NOTE}")?;
     if !explained.is_empty() {
-        writeln!(out, "{SEED}")?;
+        writeln!(out, "{SEED_NOTE}")?;
     }
     if let Some(link) = grade.worst().and_then(|(_, failure)| failure.link.as_ref()) {
         writeln!(out, "\n  Replay: {}", one_line(link))?;
@@ -156,7 +163,7 @@ fn scenarios(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn explain(row: &Row, failure: &Failure, out: &mut dyn Write) -> io::Result<()> {
+fn write_failure(row: &Row, failure: &Failure, out: &mut dyn Write) -> io::Result<()> {
     writeln!(
         out,
         "  {}, seed {} ({})",

@@ -18,11 +18,11 @@ const ENTRIES_MAX: usize = 50_000;
 /// The most links in a file within an archive. `LINKS_MAX` applies to any other file.
 const ARCHIVED_LINKS_MAX: usize = 100;
 const LINKS_MAX: usize = 10_000;
-const IS_SYMLINK: &str = "it is a symbolic link";
+const SYMLINK_ERROR: &str = "it is a symbolic link";
 
 /// A file, or a folder, which has no hand-ins. An archive is listed as a folder.
 pub struct Entry {
-    /// Its path below the root; empty for the root itself.
+    /// The entry's path below the root; empty for the root itself.
     pub parts: Vec<String>,
     pub hand_ins: Vec<HandIn>,
 }
@@ -57,15 +57,15 @@ pub fn list(root: &Path, trusted_depth: usize, reader: &Reader) -> Result<Vec<En
                 if dir_entry.file_type().is_dir() {
                     walk.skip_current_dir();
                 }
-                Err(IS_SYMLINK.to_owned())
+                Err(SYMLINK_ERROR.to_owned())
             }
             Ok(dir_entry) if dir_entry.file_type().is_dir() => Ok(Entry::root(Vec::new())),
-            Ok(_) => file(path, reader),
+            Ok(_) => list_file(path, reader),
             Err(why) => Err(why.to_string()),
         };
         let parts = path.strip_prefix(root).unwrap_or(path).iter();
         let parts: Vec<_> = parts.map(|part| part.display().to_string()).collect();
-        for entry in placed(&parts, &path.display().to_string(), found) {
+        for entry in with_path_prefix(&parts, &path.display().to_string(), found) {
             count += entry.hand_ins.len().max(1);
             entries.push(entry);
         }
@@ -77,7 +77,7 @@ pub fn list(root: &Path, trusted_depth: usize, reader: &Reader) -> Result<Vec<En
     Ok(entries)
 }
 
-fn file(path: &Path, reader: &Reader) -> Result<Vec<Entry>, String> {
+fn list_file(path: &Path, reader: &Reader) -> Result<Vec<Entry>, String> {
     if !path.is_file() {
         // Reading a pipe or a device could wait for ever.
         return Err("it is not a regular file".to_owned());
@@ -91,7 +91,8 @@ fn file(path: &Path, reader: &Reader) -> Result<Vec<Entry>, String> {
     reader.file(&name, &bytes, LINKS_MAX).map(Entry::root)
 }
 
-/// Adds the number of bytes read to `total`, even if reading fails.
+/// Reads a file, up to the size limit for a hand-in. Adds the number of bytes read to `total`, even
+/// if reading fails.
 fn read(file: impl Read, total: &mut usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let limit = backup::MAX_BYTES;
@@ -105,7 +106,7 @@ fn read(file: impl Read, total: &mut usize) -> Result<Vec<u8>, String> {
 
 /// Prefixes the entries found in a file with that file's path. An error becomes a single unreadable
 /// hand-in.
-fn placed(parts: &[String], name: &str, found: Result<Vec<Entry>, String>) -> Vec<Entry> {
+fn with_path_prefix(parts: &[String], name: &str, found: Result<Vec<Entry>, String>) -> Vec<Entry> {
     let mut entries = found.unwrap_or_else(|why| Entry::root(vec![HandIn::new(name, Err(why))]));
     for entry in &mut entries {
         entry.parts = [parts, &entry.parts].concat();
@@ -180,12 +181,12 @@ impl<'a> Archive<'a> {
                 Ok(Entry::root(Vec::new()))
             } else {
                 match zip.by_index(index) {
-                    Ok(file) if file.is_symlink() => Err(IS_SYMLINK.to_owned()),
-                    Ok(mut file) => self.member(&name, &mut file),
+                    Ok(file) if file.is_symlink() => Err(SYMLINK_ERROR.to_owned()),
+                    Ok(mut file) => self.list_member(&name, &mut file),
                     Err(why) => Err(why.to_string()),
                 }
             };
-            let found = placed(&parts, &name, found);
+            let found = with_path_prefix(&parts, &name, found);
             count += found
                 .iter()
                 .map(|entry| entry.hand_ins.len().max(1))
@@ -201,7 +202,7 @@ impl<'a> Archive<'a> {
         Ok(entries)
     }
 
-    fn member(&mut self, name: &str, file: &mut dyn Read) -> Result<Vec<Entry>, String> {
+    fn list_member(&mut self, name: &str, file: &mut dyn Read) -> Result<Vec<Entry>, String> {
         let bytes = read(file, &mut self.unpacked)?;
         if !has_extension(name, &["zip"]) {
             let hand_ins = self.reader.file(name, &bytes, ARCHIVED_LINKS_MAX)?;

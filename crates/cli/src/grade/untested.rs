@@ -3,7 +3,7 @@
 /// The most ranges of lines that the text names. The JSON output has them all.
 const RANGES_MAX: usize = 12;
 
-/// A sentence about these lines, which are in order; none if there are none.
+/// A sentence that names the untested `lines`, which must be sorted, or `None` if there are none.
 pub fn sentence(lines: &[u32]) -> Option<String> {
     let mut ranges = lines.chunk_by(|line, next| line + 1 == *next);
     let name = |range: &[u32]| match range {

@@ -26,7 +26,7 @@ pub struct InvalidRepository;
 impl FromStr for Repository {
     type Err = InvalidRepository;
 
-    /// Also takes the addresses that a browser and `git remote` show.
+    /// Parses `OWNER/NAME`, or the address that a browser or `git remote` shows for the repository.
     fn from_str(text: &str) -> Result<Self, InvalidRepository> {
         let mut hosts = ["https://github.com/", "github.com/", "git@github.com:"].into_iter();
         let path = hosts.find_map(|host| text.strip_prefix(host));
@@ -34,8 +34,7 @@ impl FromStr for Repository {
         let path = path.strip_suffix(".git").unwrap_or(path);
         let (owner, name) = path.split_once('/').ok_or(InvalidRepository)?;
         let is_name = |text: &str, punctuation: &str| {
-            let is_allowed =
-                |sign: char| sign.is_ascii_alphanumeric() || punctuation.contains(sign);
+            let is_allowed = |c: char| c.is_ascii_alphanumeric() || punctuation.contains(c);
             text.contains(char::is_alphanumeric) && text.chars().all(is_allowed)
         };
         if is_name(owner, "-_") && is_name(name, "-_.") {

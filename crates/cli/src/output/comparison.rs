@@ -27,7 +27,7 @@ pub fn write(session: &Session, out: &mut dyn Write) -> Result<(), Failure> {
                 )?;
             }
         }
-        for line in only_in(session.lab(pane).values(), session.lab(1 - pane).values()) {
+        for line in differing_params(session.lab(pane).values(), session.lab(1 - pane).values()) {
             writeln!(out, "   only here: {line}")?;
         }
         writeln!(out, "{}", session.lab(pane).text().trim_end())?;
@@ -48,8 +48,8 @@ pub fn write(session: &Session, out: &mut dyn Write) -> Result<(), Failure> {
         .map(|difference| {
             vec![
                 difference.name.to_string(),
-                text(difference.first.as_ref()),
-                text(difference.second.as_ref()),
+                format_value(difference.first.as_ref()),
+                format_value(difference.second.as_ref()),
                 difference.by.as_ref().map(signed).unwrap_or_default(),
                 difference.unit.to_owned(),
             ]
@@ -62,11 +62,11 @@ pub fn write(session: &Session, out: &mut dyn Write) -> Result<(), Failure> {
 }
 
 /// The parameters that differ. A part or connection that the other design lacks is named once.
-fn only_in(own: &Values, other: &Values) -> Vec<String> {
-    let params = own.iter().filter(|(spec, _)| !spec.is_design());
+fn differing_params(values: &Values, other: &Values) -> Vec<String> {
+    let params = values.iter().filter(|(spec, _)| !spec.is_design());
     let mut lines: Vec<_> = params
         .filter_map(|(spec, value)| match other.get(spec.name) {
-            Some(theirs) => (theirs != value).then(|| format!("{}={value}", spec.name)),
+            Some(other_value) => (other_value != value).then(|| format!("{}={value}", spec.name)),
             None => owner(spec.name).map(|owner| owner.replace('.', " → ")),
         })
         .collect();
@@ -74,7 +74,7 @@ fn only_in(own: &Values, other: &Values) -> Vec<String> {
     lines
 }
 
-fn text(value: Option<&MetricValue>) -> String {
+fn format_value(value: Option<&MetricValue>) -> String {
     match value {
         None => "-".to_owned(),
         Some(MetricValue::Int(count)) => count.to_string(),
@@ -84,7 +84,7 @@ fn text(value: Option<&MetricValue>) -> String {
 }
 
 fn signed(value: &MetricValue) -> String {
-    let text = text(Some(value));
+    let text = format_value(Some(value));
     let is_negative = text.starts_with('-');
     if is_negative {
         text
@@ -93,7 +93,7 @@ fn signed(value: &MetricValue) -> String {
     }
 }
 
-/// To three decimal places, as the page shows measures.
+/// Formats a number to at most three decimal places, as the page shows measurements.
 pub(super) fn rounded(measure: f64) -> String {
     let text = format!("{measure:.3}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()

@@ -9,7 +9,8 @@ use faultline_systems::sharding::verdicts::{Finding, Trial};
 use crate::failure::{Failure, one_line};
 use crate::program;
 
-/// Writes nothing unless the pane uses a program's hash, or one that was chosen by name.
+/// Writes the hash function's spread, collision and avalanche results. Writes nothing unless the
+/// pane uses a program's hash, or one that was chosen by name.
 pub fn write(session: &Session, pane: usize, out: &mut dyn Write) -> Result<(), Failure> {
     let Some(trial) = Trial::of(session.lab(pane)) else {
         return Ok(());
@@ -56,11 +57,11 @@ fn avalanche_of_program(session: &Session, probes: &Probes) -> Result<Finding, F
         }],
         protocol: String::new(),
     };
-    let lighter = "shorter keys or a quicker hash";
-    let judged = program::start_suggesting(&request, program::UNNAMED, lighter, |lab| {
+    let suggestion = "shorter keys or a quicker hash";
+    let result = program::start_suggesting(&request, program::UNNAMED, suggestion, |lab| {
         Trial::of(lab).map(|trial| trial.avalanche(probes))
     });
-    let text = match judged {
+    let text = match result {
         Ok(Some(finding)) => return Ok(finding),
         Ok(None) => "The program defines no hash function.".to_owned(),
         Err(Failure::Refused(why)) => one_line(&format!(

@@ -9,10 +9,10 @@ use faultline_systems::sharding;
 use crate::failure::Failure;
 use crate::program;
 
-/// Keys on which the program is compared with its repaired copy.
-const KEYS: usize = 100;
+/// How many keys are used to compare the program with an automatically repaired copy of it.
+const KEY_COUNT: usize = 100;
 
-/// Writes nothing unless a repair evidently improves the hash.
+/// Writes advice on such a mistake, but only if repairing it clearly improves the hash.
 pub fn write(code: &str, out: &mut dyn Write) -> Result<(), Failure> {
     let Some(spec) = sharding::INFO.code.as_ref().filter(|_| !code.is_empty()) else {
         return Ok(());
@@ -23,7 +23,9 @@ pub fn write(code: &str, out: &mut dyn Write) -> Result<(), Failure> {
         read: sharding::returned::words,
         clock: program::timed_engine(name)?.limits.clock,
     };
-    let keys: Vec<_> = (0..KEYS).map(|number| format!("key_{number}")).collect();
+    let keys: Vec<_> = (0..KEY_COUNT)
+        .map(|number| format!("key_{number}"))
+        .collect();
     // The run has succeeded, so an error on these other keys is not worth reporting.
     let hashed = runner.run(Source { name, text: code }, &keys);
     if let Some(advice) = hashed.ok().and_then(|hashed| hashed.advice) {

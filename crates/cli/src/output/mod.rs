@@ -1,4 +1,4 @@
-//! A run in the forms that `--format` names.
+//! Writing a run in the format that `--format` names.
 
 mod comparison;
 mod hash;
@@ -20,7 +20,7 @@ use faultline_systems::text::readable;
 use crate::failure::Failure;
 
 /// Events between two writes of a long output.
-const EVENTS_AT_ONCE: u64 = 10_000;
+const EVENTS_PER_WRITE: u64 = 10_000;
 
 /// The form of a run's output.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
@@ -151,14 +151,14 @@ fn write_export(
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
     let mut export = Export::new(session, 0, format)?;
-    let mut part = String::new();
+    let mut chunk = String::new();
     loop {
-        let progress = export.step(EVENTS_AT_ONCE, &mut part)?;
-        out.write_all(part.as_bytes())?;
+        let progress = export.step(EVENTS_PER_WRITE, &mut chunk)?;
+        out.write_all(chunk.as_bytes())?;
         if progress.done {
             return Ok(());
         }
-        part.clear();
+        chunk.clear();
     }
 }
 

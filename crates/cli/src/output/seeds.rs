@@ -19,7 +19,7 @@ use crate::seeds::Seeds;
 pub struct Sweep {
     /// The system's name.
     pub system: &'static str,
-    /// Which seeds.
+    /// The range of seeds.
     pub seeds: Seeds,
     /// Where each run ended.
     pub end: Time,
@@ -30,15 +30,15 @@ pub struct Sweep {
 /// A pane of the stage over all seeds.
 #[derive(Serialize)]
 pub struct Pane {
-    /// Its name.
+    /// The pane's name.
     #[serde(skip)]
     pub id: String,
-    /// Its parameters.
+    /// The pane's parameters.
     pub params: Values,
-    /// Its numeric metrics.
+    /// The summaries of the pane's numeric metrics.
     #[serde(serialize_with = "as_map")]
     pub metrics: Summaries,
-    /// The seeds under which it ended early.
+    /// The seeds for which the pane's run ended early.
     #[serde(serialize_with = "as_runs", skip_serializing_if = "Option::is_none")]
     pub ended_early: Option<EarlyEnds>,
 }
@@ -47,7 +47,7 @@ pub struct Pane {
 pub struct Summaries {
     /// The metrics that have a value in at least one run.
     pub measured: Vec<Metric>,
-    /// The names of those that were cut short in every run.
+    /// The names of the metrics that were cut short in every run, and so have no value.
     pub cut_short: Vec<String>,
 }
 
@@ -78,7 +78,7 @@ struct NamedPane<'a> {
 pub fn write(sweep: &Sweep, format: Plain, out: &mut dyn Write) -> Result<(), Failure> {
     match format {
         Plain::Json => json::line(&report(sweep), out),
-        Plain::Text => Ok(text(sweep, out)?),
+        Plain::Text => Ok(write_text(sweep, out)?),
     }
 }
 
@@ -139,7 +139,7 @@ fn as_map<S: Serializer>(metrics: &Summaries, serializer: S) -> Result<S::Ok, S:
     map.end()
 }
 
-fn text(sweep: &Sweep, out: &mut dyn Write) -> io::Result<()> {
+fn write_text(sweep: &Sweep, out: &mut dyn Write) -> io::Result<()> {
     let Sweep {
         system,
         seeds,
@@ -158,12 +158,12 @@ fn text(sweep: &Sweep, out: &mut dyn Write) -> io::Result<()> {
         if panes.len() > 1 {
             writeln!(out, "{}", pane.id)?;
         }
-        let heads = "metric|mean|sd|min|p50|p95|max|seed of min|of max";
-        let mut rows = vec![heads.split('|').map(str::to_owned).collect::<Vec<_>>()];
-        let mut has_star = false;
+        let headings = "metric|mean|sd|min|p50|p95|max|seed of min|of max";
+        let mut rows = vec![headings.split('|').map(str::to_owned).collect::<Vec<_>>()];
+        let mut has_footnote = false;
         for Metric { name, summary, .. } in &pane.metrics.measured {
             let is_partial = pane.ended_early.is_some() && summary.runs < count;
-            has_star |= is_partial;
+            has_footnote |= is_partial;
             rows.push(vec![
                 format!("{name}{}", if is_partial { "*" } else { "" }),
                 rounded(summary.mean),
@@ -180,7 +180,7 @@ fn text(sweep: &Sweep, out: &mut dyn Write) -> io::Result<()> {
             writeln!(out, "{ends}\n")?;
         }
         table::write(&rows, "", &[1, 2, 3, 4, 5, 6, 7, 8], out)?;
-        if has_star {
+        if has_footnote {
             writeln!(out, "\n* From the complete runs only.")?;
         }
         if !pane.metrics.cut_short.is_empty() {

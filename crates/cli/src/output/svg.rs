@@ -6,7 +6,8 @@ use faultline_view::display::Size;
 use faultline_view::svg;
 use faultline_view::theme::Theme;
 
-/// Wide enough for a stage with its read-outs beside it, as a slide or a document shows it.
+/// The picture's size, which fits a stage with its read-outs beside it, as a slide or a document
+/// shows it.
 const WIDTH: f32 = 1100.0;
 const HEIGHT: f32 = 720.0;
 

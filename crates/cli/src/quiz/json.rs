@@ -73,7 +73,7 @@ fn problem<'a>(pool: &'a Pool, item: &'a Item) -> Problem<'a> {
         ask: &item.ask,
         options: choices.collect(),
         unit: item.unit.as_deref(),
-        answer: &item.right_option().value,
+        answer: &item.correct_option().value,
         result: &item.result,
         working: &item.working,
         mistakes: mistakes.collect(),

@@ -10,7 +10,7 @@ const TRIGGERS: [[char; 2]; 5] = [['$', '$'], ['\\', '('], ['\\', '['], ['@', '@
 
 /// Converts plain text to HTML. Each of the `TRIGGERS` is split by a `<span>`, because MathJax
 /// would still recognise it if it were written as entities.
-fn text(plain: &str) -> String {
+fn to_html(plain: &str) -> String {
     let (mut html, mut previous) = (String::new(), ' ');
     for character in escaped(plain).chars() {
         if TRIGGERS.contains(&[previous, character]) {
@@ -26,7 +26,7 @@ fn text(plain: &str) -> String {
 /// Wraps text in a paragraph. The `dir` attribute sets the direction of Arabic, and also keeps
 /// Canvas from taking the HTML for plain text.
 pub fn paragraph(plain: &str) -> String {
-    format!("<p dir=\"auto\">{}</p>", text(plain))
+    format!("<p dir=\"auto\">{}</p>", to_html(plain))
 }
 
 /// The question and its picture, which the platform finds at `source`.
@@ -41,7 +41,7 @@ pub fn question(item: &Item, source: &str) -> String {
         "{}<p><img src=\"{source}\" alt=\"{}\" width=\"{}\" \
          style=\"max-width: 100%; height: auto;\"></p>{instruction}",
         paragraph(&item.ask),
-        escaped(&item.picture.alternative),
+        escaped(&item.picture.alt_text),
         item.picture.width
     )
 }
@@ -72,13 +72,13 @@ mod tests {
             "a _____ b",
             "$\u{1}$",
         ] {
-            let html = text(plain);
+            let html = to_html(plain);
             for trigger in TRIGGERS {
                 assert!(!html.contains(&String::from_iter(trigger)), "{html}");
             }
             let shown = html.replace("<span>", "").replace("</span>", "");
             assert_eq!(shown, escaped(plain));
         }
-        assert_eq!(text("$5 for {1, 2} <b>"), "$5 for {1, 2} &lt;b&gt;");
+        assert_eq!(to_html("$5 for {1, 2} <b>"), "$5 for {1, 2} &lt;b&gt;");
     }
 }

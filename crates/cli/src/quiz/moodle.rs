@@ -28,7 +28,7 @@ fn category(quiz: &Quiz, pool: &Pool) -> String {
     let kind = format!("{} ({}.{})", pool.title, pool.lesson, pool.kind);
     // Double each slash, since a single one begins a subcategory. The space keeps a leading slash
     // from merging with the separator before it.
-    let kind = name(&kind).replace('/', "//");
+    let kind = escape_name(&kind).replace('/', "//");
     let space = if kind.starts_with('/') { " " } else { "" };
     let path = format!("$course$/top/Faultline quiz {}/{space}{kind}", quiz.seed);
     format!(
@@ -37,8 +37,8 @@ fn category(quiz: &Quiz, pool: &Pool) -> String {
     )
 }
 
-/// Moodle strips tags from a name, and shows the rest as HTML.
-fn name(plain: &str) -> String {
+/// Escapes a name, because Moodle strips tags from it and shows the rest as HTML.
+fn escape_name(plain: &str) -> String {
     quick_xml::escape::partial_escape(plain).into_owned()
 }
 
@@ -59,7 +59,7 @@ fn question(item: &Item, title: &str) -> String {
          <file name=\"{PICTURE}\" path=\"/\" encoding=\"base64\">{}</file>\n</questiontext>\n\
          <generalfeedback format=\"html\"><text>{}</text></generalfeedback>\n\
          <defaultgrade>1</defaultgrade>\n{settings}{answers}</question>\n",
-        escaped(&name(title)),
+        escaped(&escape_name(title)),
         escaped(&markup::question(
             item,
             &format!("@@PLUGINFILE@@/{PICTURE}")

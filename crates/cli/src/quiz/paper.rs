@@ -40,7 +40,7 @@ fn key(quiz: &Quiz, variant: usize) -> String {
 
 fn sections(quiz: &Quiz, variant: usize, content: fn(&Item) -> String) -> String {
     let section = |(pool, number): (&Pool, usize)| {
-        let (title, content) = (text(&pool.title), content(&pool.items[variant]));
+        let (title, content) = (to_html(&pool.title), content(&pool.items[variant]));
         format!(
             "<section>\n<p class=tag>Paper {}</p>\n<h2>{number}. {title}</h2>\n{content}</section>\n",
             variant + 1
@@ -51,16 +51,16 @@ fn sections(quiz: &Quiz, variant: usize, content: fn(&Item) -> String) -> String
 
 fn question(item: &Item) -> String {
     let answer = if let Some(unit) = &item.unit {
-        format!("<p class=blank>Answer <span></span> {}</p>", text(unit))
+        format!("<p class=blank>Answer <span></span> {}</p>", to_html(unit))
     } else {
         let boxes = item.options.iter();
-        let boxes = boxes.map(|option| format!("<li>{}</li>", text(&option.label)));
+        let boxes = boxes.map(|option| format!("<li>{}</li>", to_html(&option.label)));
         format!("<ul class=boxes>{}</ul>", boxes.collect::<String>())
     };
     format!(
         "<p>{}</p>\n<img alt=\"{}\" width={} src=\"data:image/png;base64,{}\">\n{answer}\n",
-        text(&item.ask),
-        escaped(&item.picture.alternative),
+        to_html(&item.ask),
+        escaped(&item.picture.alt_text),
         item.picture.width,
         BASE64_STANDARD.encode(&item.picture.png)
     )
@@ -68,19 +68,19 @@ fn question(item: &Item) -> String {
 
 fn solution(item: &Item) -> String {
     let mistakes = item.options.iter().filter_map(|option| {
-        let (label, feedback) = (text(&option.label), text(option.feedback.as_ref()?));
+        let (label, feedback) = (to_html(&option.label), to_html(option.feedback.as_ref()?));
         Some(format!("<li><i>{label}:</i> {feedback}</li>"))
     });
     format!(
         "<p><b>Answer: {}</b></p>\n<p>{}</p>\n<ul class=mistakes>{}</ul>\n\
          <p class=link><a href=\"{link}\">{link}</a></p>\n",
-        text(&item.right_option().label),
-        text(&item.working),
+        to_html(&item.correct_option().label),
+        to_html(&item.working),
         mistakes.collect::<String>(),
         link = escaped(&item.link)
     )
 }
 
-fn text(plain: &str) -> String {
+fn to_html(plain: &str) -> String {
     escaped(&unbroken(plain))
 }

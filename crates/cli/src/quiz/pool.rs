@@ -1,4 +1,4 @@
-//! Drawing a quiz's problems and their pictures, on every core.
+//! Generating a quiz's problems and their pictures, on every core.
 
 use faultline_assembler::Snapshot;
 use faultline_practice::address::MAX_SEED;
@@ -17,7 +17,7 @@ use crate::parallel::in_parallel;
 const STAGE: Size = Size::new(760.0, 330.0);
 /// The smallest stage that has room for the mechanism beside its results.
 const WIDE_STAGE: Size = Size::new(1080.0, 380.0);
-/// Sharp enough for print, at about 50 KB a picture.
+/// The pictures' resolution, which is sharp enough for print at about 50 KB a picture.
 const PIXELS_PER_UNIT: f32 = 1.5;
 
 /// The different problems of one kind.
@@ -50,39 +50,39 @@ pub struct Item {
 pub struct Answer {
     pub value: String,
     pub label: String,
-    /// The slip that leads to it, if it is a usual mistake.
+    /// The explanation of the error that leads to this answer, if it is a common mistake.
     pub feedback: Option<String>,
 }
 
 /// The stage at the moment of the question.
 #[derive(Default)]
 pub struct Picture {
-    /// The image; empty unless `Order::has_pictures` is set.
+    /// The image; empty unless `PoolSettings::has_pictures` is set.
     pub png: Vec<u8>,
-    /// In CSS pixels.
+    /// The image's width in CSS pixels.
     pub width: u32,
-    pub alternative: String,
+    pub alt_text: String,
 }
 
 /// The settings that all pools share.
-pub struct Order<'a> {
+pub struct PoolSettings<'a> {
     pub variants: usize,
     pub seed: u64,
     pub site: &'a str,
     pub has_pictures: bool,
 }
 
-impl Order<'_> {
+impl PoolSettings<'_> {
     /// A pool for each kind.
-    pub fn fill(&self, kinds: &[(&Topic, &Kind)]) -> Result<Vec<Pool>, Failure> {
+    pub fn generate_pools(&self, kinds: &[(&Topic, &Kind)]) -> Result<Vec<Pool>, Failure> {
         let count = kinds.len() * self.variants;
-        let bar = progress("Drawing problems", count);
-        let draw = |job: usize| self.draw(kinds[job].0, kinds[job].1, &bar);
-        let drawn = in_parallel(kinds.len(), rayon::current_num_threads(), draw)?;
+        let bar = progress_bar("Drawing problems", count);
+        let generate = |job: usize| self.generate_pool(kinds[job].0, kinds[job].1, &bar);
+        let generated = in_parallel(kinds.len(), rayon::current_num_threads(), generate)?;
         drop(bar);
-        let (mut pools, stages): (Vec<Pool>, Vec<Vec<Snapshot>>) = drawn.into_iter().unzip();
+        let (mut pools, stages): (Vec<Pool>, Vec<Vec<Snapshot>>) = generated.into_iter().unzip();
         if self.has_pictures {
-            let bar = progress("Painting pictures", count);
+            let bar = progress_bar("Painting pictures", count);
             let items = pools.iter_mut().flat_map(|pool| &mut pool.items);
             let jobs: Vec<_> = items.zip(stages.into_iter().flatten()).collect();
             jobs.into_par_iter().for_each(|(item, stage)| {
@@ -94,7 +94,7 @@ impl Order<'_> {
         Ok(pools)
     }
 
-    fn draw(
+    fn generate_pool(
         &self,
         topic: &Topic,
         kind: &Kind,
@@ -102,13 +102,13 @@ impl Order<'_> {
     ) -> Result<(Pool, Vec<Snapshot>), Failure> {
         let system = faultline_systems::find(&topic.system).expect("a topic's system is built in");
         let name = format!("kind {:?} of {}", kind.id, topic.lesson);
-        let broken = |why: String| Failure::Failed(format!("{name}: {why} (see faultline lint)"));
+        let failure = |why: String| Failure::Failed(format!("{name}: {why} (see faultline lint)"));
         let seeds = seeds(self.seed, &topic.lesson, &kind.id);
         let (mut items, mut stages) = (Vec::new(), Vec::new());
         for problem in survey::distinct(topic, kind, system, seeds).take(self.variants) {
-            let problem = problem.map_err(|why| broken(why.to_string()))?;
+            let problem = problem.map_err(|why| failure(why.to_string()))?;
             if self.has_pictures {
-                let session = problem.session().map_err(|why| broken(why.to_string()))?;
+                let session = problem.session().map_err(|why| failure(why.to_string()))?;
                 let shown = problem.view(false);
                 let size = if shown == Shown::Both {
                     WIDE_STAGE
@@ -147,7 +147,7 @@ impl Item {
             feedback: (problem.mistake(&option.value)).map(|mistake| mistake.feedback.clone()),
         });
         // The stage's own description ignores hidden parts, so it could give the answer away.
-        let alternative = format!(
+        let alt_text = format!(
             "The simulation at {} s. The question states every fact that you need.",
             problem.asked_at().as_secs_f64()
         );
@@ -155,7 +155,7 @@ impl Item {
             options: options.collect(),
             link: format!("{site}{}", problem.id.address()),
             picture: Picture {
-                alternative,
+                alt_text,
                 ..Picture::default()
             },
             ask: problem.ask,
@@ -166,7 +166,7 @@ impl Item {
         }
     }
 
-    pub fn right_option(&self) -> &Answer {
+    pub fn correct_option(&self) -> &Answer {
         &self.options[self.answer]
     }
 }
@@ -176,12 +176,12 @@ impl Item {
 fn seeds(seed: u64, lesson: &str, kind: &str) -> impl Iterator<Item = u64> + use<> {
     let mut name = Fingerprint::new();
     name.text(&format!("{lesson}.{kind}"));
-    let mut dice = Stream::derive(seed, Purpose::Workload, name.value());
-    std::iter::repeat_with(move || dice.range(1, MAX_SEED))
+    let mut random = Stream::derive(seed, Purpose::Workload, name.value());
+    std::iter::repeat_with(move || random.range(1, MAX_SEED))
 }
 
-/// It shows only if standard error is a terminal.
-fn progress(task: &'static str, count: usize) -> ProgressBar {
+/// A progress bar, which is visible only if standard error is a terminal.
+fn progress_bar(task: &'static str, count: usize) -> ProgressBar {
     let style = ProgressStyle::with_template("{msg} {wide_bar} {pos}/{len}, {eta} left");
     ProgressBar::new(count as u64)
         .with_style(style.expect("a valid template"))

@@ -86,7 +86,8 @@ fn assessment(id: &str, title: &str, groups: &str) -> String {
     )
 }
 
-/// Canvas's own file, which makes it a graded quiz.
+/// The contents of `assessment_meta.xml`, a Canvas-specific file that makes the package a graded
+/// quiz.
 fn settings(id: &str, title: &str, points: usize) -> String {
     format!(
         "<quiz identifier=\"{id}\" xmlns=\"http://canvas.instructure.com/xsd/cccv1p0\">\n\

@@ -13,7 +13,7 @@ use super::maker;
 use crate::course::{BUILT_IN_NAME, built_in, compiled};
 use crate::failure::{Failure, one_line, say};
 
-/// The built site.
+/// The folder that holds the built site.
 pub const PAGE: &str = "page";
 /// The cache that lets the built-in lessons be published in any course, with or without solutions.
 pub const CACHE: &str = "assembled";
@@ -38,8 +38,9 @@ pub fn prepare() -> Result<ExitCode, Failure> {
     let selection = Selection::new(built_in()?, Files::new());
     let course = compiled(&selection, BUILT_IN_NAME)?;
     let runner = faultline_tapes::engine();
-    let withheld = Assembly::without_solutions(&selection, course.clone(), None, &runner, &cache);
-    let (_, failures) = withheld.complete(maker(&cache));
+    let without_solutions =
+        Assembly::without_solutions(&selection, course.clone(), None, &runner, &cache);
+    let (_, failures) = without_solutions.complete(maker(&cache));
     Assembly::new(&selection, course, None).complete(maker(&cache));
     for failure in failures {
         say(&one_line(&format!("warning: {failure}")));

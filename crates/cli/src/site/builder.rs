@@ -109,9 +109,9 @@ impl<'a> Builder<'a> {
         Ok(selection)
     }
 
-    /// A problem with its file's path.
-    pub fn locate(&self, selection: &Selection, fault: &Diagnostic) -> String {
-        course::locate(self.folder(), selection, fault)
+    /// Formats a diagnostic with its file's path.
+    pub fn locate(&self, selection: &Selection, diagnostic: &Diagnostic) -> String {
+        course::locate(self.folder(), selection, diagnostic)
     }
 
     /// Puts a selection, which has been compiled to `course`, into the page.
@@ -128,12 +128,12 @@ impl<'a> Builder<'a> {
         site.name(title.as_deref(), selection.description().as_deref())
             .map_err(Failure::Failed)?;
         let broker = broker_of(selection)
-            .map_err(|fault| Failure::Failed(self.locate(selection, &fault)))?;
+            .map_err(|diagnostic| Failure::Failed(self.locate(selection, &diagnostic)))?;
         let broker = self.args.broker.as_ref().or(broker.as_ref());
         site.set_room_defaults(broker, self.args.join_url.as_ref())
             .map_err(Failure::Failed)?;
-        let by_default = wants_no_solutions(selection) && !self.args.with_solutions;
-        let assembly = if self.args.no_solutions || by_default {
+        let hides_solutions_by_default = wants_no_solutions(selection) && !self.args.with_solutions;
+        let assembly = if self.args.no_solutions || hides_solutions_by_default {
             let runner = faultline_tapes::engine();
             Assembly::without_solutions(selection, course, title, &runner, cache)
         } else {
@@ -148,12 +148,12 @@ impl<'a> Builder<'a> {
 }
 
 /// Checks the broker's address in `course.toml`, which the lesson compiler cannot do.
-pub fn broker_fault(selection: &Selection) -> Option<Diagnostic> {
+pub fn broker_diagnostic(selection: &Selection) -> Option<Diagnostic> {
     broker_of::<BrokerAddress>(selection).err()
 }
 
 /// The user's cache of tapes and articles, with those that came with the page and the archive.
-pub fn cache_beside(page: &Site) -> Cache {
+pub fn cache_for(page: &Site) -> Cache {
     let folder = faultline_release::cache_folder().map(|cache| cache.join("assembled"));
     let cache = Cache::new(&FileSystem, folder).with_prepared(archive::path(archive::CACHE));
     cache.adopt(|name| page.former_file(name));

@@ -1,7 +1,8 @@
 //! Builds the page into the user's cache, for an executable that came without one.
 //!
-//! A page is kept under the hash of its source, so an upgrade gets its own. Folders take their final
-//! names only when they are complete, so an interrupted build is resumed and never served.
+//! A page is stored under the hash of its source, so each version of Faultline has its own. Folders
+//! take their final names only when they are complete, so an interrupted build is resumed and never
+//! served.
 
 use std::fs::{self, File, TryLockError};
 use std::path::{self, Path, PathBuf};
@@ -38,7 +39,7 @@ impl Purpose {
         }
     }
 
-    fn takes(self) -> &'static str {
+    fn expected_duration(self) -> &'static str {
         match self {
             Self::Preview => "a quarter of an hour",
             Self::Publishing => "half an hour",
@@ -128,7 +129,7 @@ impl Entry {
             "Building the page into {}.\n\
              This happens once, and can take {}. If you stop it, it resumes next time.",
             self.pages.display(),
-            self.purpose.takes()
+            self.purpose.expected_duration()
         ));
         if !self.has_npm {
             say("note: for the full code editor, stop now and install a recent Node.js with npm");
@@ -148,8 +149,8 @@ impl Entry {
         })?;
         let page = Site::read(&built).map_err(Failure::Failed)?;
         let folder = self.folder(self.purpose, self.has_npm);
-        let kept = remove(&folder).and_then(|()| fs::rename(&built, &folder));
-        kept.map_err(|why| self.unwritable(&why))?;
+        let moved = remove(&folder).and_then(|()| fs::rename(&built, &folder));
+        moved.map_err(|why| self.unwritable(&why))?;
         if let Err(why) = remove(&work) {
             say(&format!("warning: cannot delete {}: {why}", work.display()));
         }
@@ -157,7 +158,8 @@ impl Entry {
         Ok(page)
     }
 
-    /// The operating system releases the lock however the command ends.
+    /// Takes the lock that lets only one command build at a time. The operating system releases it
+    /// however the command ends.
     fn lock(&self) -> io::Result<File> {
         fs::create_dir_all(&self.pages)?;
         let file = File::create(self.pages.join("lock"))?;

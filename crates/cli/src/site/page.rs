@@ -10,7 +10,7 @@ use super::{Purpose, archive, cache, own_source};
 use crate::failure::{Failure, say};
 
 /// Where `cargo xtask build` puts the page in a checkout.
-const IN_CHECKOUT: &str = "dist";
+const CHECKOUT_PAGE_FOLDER: &str = "dist";
 
 /// The name of the step that builds the page. Its progress bar fills twice: once for the build
 /// tools, and once for the page.
@@ -29,13 +29,13 @@ impl Page {
                 Site::read(folder).map_err(|why| Failure::Refused(format!("--page: {why}")))?;
             return Ok(Self::Built(page));
         }
-        let beside = archive::path(archive::PAGE);
-        if beside.join(INDEX).is_file() {
-            return Site::read(&beside)
+        let archive_page = archive::path(archive::PAGE);
+        if archive_page.join(INDEX).is_file() {
+            return Site::read(&archive_page)
                 .map(Self::Built)
                 .map_err(Failure::Failed);
         }
-        if let Some(page) = in_checkout(&beside)? {
+        if let Some(page) = in_checkout(&archive_page)? {
             return Ok(Self::Built(page));
         }
         let entry = cache::Entry::new(own_source::read()?, purpose)?;
@@ -46,7 +46,7 @@ impl Page {
                 "there is no built page at {}, and no cargo on PATH to build one; keep the release \
                  archive's {} folder beside the executable, name it with --page, or \
                  install Rust",
-                beside.display(),
+                archive_page.display(),
                 archive::PAGE
             ))),
         }
@@ -58,7 +58,7 @@ impl Page {
 
     /// Returns the page, building it if necessary. That takes minutes, so check everything else
     /// first.
-    pub fn provide(self, live: &Live) -> Result<Site, Failure> {
+    pub fn get_or_build(self, live: &Live) -> Result<Site, Failure> {
         match self {
             Self::Built(page) => Ok(page),
             Self::Unbuilt(entry) => live.step(BUILDING, || entry.build(live)),
@@ -77,19 +77,19 @@ pub fn add_missing_source(page: &mut Site) -> Result<(), Failure> {
 
 /// The page of a checkout around the executable or the working directory. An installed executable
 /// outlives the checkout's changes, so it takes only a page that was built from its own source.
-fn in_checkout(beside: &Path) -> Result<Option<Site>, Failure> {
+fn in_checkout(archive_page: &Path) -> Result<Option<Site>, Failure> {
     let here = env::current_dir().unwrap_or_default();
-    let mut folders = beside.ancestors().chain(here.ancestors());
+    let mut folders = archive_page.ancestors().chain(here.ancestors());
     let Some(checkout) = folders.find(|folder| is_checkout(folder)) else {
         return Ok(None);
     };
-    let folder = checkout.join(IN_CHECKOUT);
+    let folder = checkout.join(CHECKOUT_PAGE_FOLDER);
     let Some(page) = read_release_build(&folder) else {
         return Ok(None);
     };
     if own_source::checkout().is_none() {
-        let is_own = own_source::read()?.is_in(page.file(SOURCE).unwrap_or_default());
-        return Ok(is_own.then_some(page));
+        let has_same_source = own_source::read()?.is_in(page.file(SOURCE).unwrap_or_default());
+        return Ok(has_same_source.then_some(page));
     }
     say(&format!(
         "note: using the page in {}; after changing the Rust code, run `cargo xtask build` again",

@@ -15,7 +15,8 @@ use crate::seeds::Progress;
 
 /// The hidden subcommand that performs one batch.
 pub const SUBCOMMAND: &str = "__sweep";
-/// Enough batches to keep every core busy to the end, but few enough to start Python rarely.
+/// The number of batches per thread: enough to keep every core busy to the end, but few enough to
+/// start Python rarely.
 const BATCHES_PER_THREAD: usize = 6;
 
 /// Some consecutive runs of a sweep.
@@ -36,7 +37,7 @@ struct Point {
 
 /// A [`Failure`] in a form that can be serialised and sent between processes.
 #[derive(Deserialize, Serialize)]
-pub enum Stopped {
+pub enum BatchFailure {
     Refused(String),
     NeedsServices(String),
     Failed(String),
@@ -45,7 +46,7 @@ pub enum Stopped {
 
 /// Each run's metric and early end, by name. Floats are sent as their bits, because parsing JSON
 /// may change a float's last digit.
-type Report = Result<Vec<Vec<(String, u64)>>, Stopped>;
+type Report = Result<Vec<Vec<(String, u64)>>, BatchFailure>;
 
 /// Fills in all results of a sweep.
 pub fn perform_all(
@@ -75,11 +76,11 @@ pub fn perform_all(
             points: (index * size..count).take(size).map(point).collect(),
         };
         let report = if needs_processes {
-            batch.in_a_process()
+            batch.run_in_child_process()
         } else {
-            batch.here()
+            batch.run_in_this_process()
         };
-        batch.points.iter().for_each(|_| progress.one_more());
+        batch.points.iter().for_each(|_| progress.increment());
         report
     });
     progress.clear();
@@ -91,26 +92,28 @@ pub fn perform_all(
 }
 
 impl Batch {
-    fn here(&self) -> Report {
+    fn run_in_this_process(&self) -> Report {
         let measure = |point: &Point| {
             let session = execute(&Course::default(), point.run.clone(), &self.program);
-            let session = session.map_err(|failure| Stopped::at(point, &failure))?;
-            let wanted = numbers(session.lab(0))
+            let session = session.map_err(|failure| BatchFailure::at(point, &failure))?;
+            let selected = numbers(session.lab(0))
                 .into_iter()
                 .filter(|(name, _)| *name == point.metric || !is_metric(name));
-            let bits = wanted.map(|(name, number)| (name, number.value().to_bits()));
+            let bits = selected.map(|(name, number)| (name, number.value().to_bits()));
             Ok(bits.collect())
         };
         self.points.iter().map(measure).collect()
     }
 
-    fn in_a_process(&self) -> Report {
+    fn run_in_child_process(&self) -> Report {
         match jobs::spawn(self) {
             Ok(Ok(report)) => report,
             Ok(Err(Aborted::Exceeded(why) | Aborted::Unfinished(why))) => {
-                Err(Stopped::Refused(format!("{}: {why}", self.program)))
+                Err(BatchFailure::Refused(format!("{}: {why}", self.program)))
             }
-            Err(why) => Err(Stopped::Failed(format!("cannot start a process: {why}"))),
+            Err(why) => Err(BatchFailure::Failed(format!(
+                "cannot start a process: {why}"
+            ))),
         }
     }
 }
@@ -121,11 +124,11 @@ impl Work for Batch {
 
     fn perform(self) -> Result<Report, Failure> {
         jobs::install(&self.system, &self.protocol)?;
-        Ok(self.here())
+        Ok(self.run_in_this_process())
     }
 }
 
-impl Stopped {
+impl BatchFailure {
     fn at(point: &Point, failure: &Failure) -> Self {
         let text = format!("with {}: {failure}", point.name);
         match failure {
@@ -137,13 +140,13 @@ impl Stopped {
     }
 }
 
-impl From<Stopped> for Failure {
-    fn from(stopped: Stopped) -> Self {
-        match stopped {
-            Stopped::Refused(text) => Self::Refused(text),
-            Stopped::NeedsServices(text) => Self::NeedsServices(text),
-            Stopped::Failed(text) => Self::Failed(text),
-            Stopped::Undecided(text) => Self::Undecided(text),
+impl From<BatchFailure> for Failure {
+    fn from(batch_failure: BatchFailure) -> Self {
+        match batch_failure {
+            BatchFailure::Refused(text) => Self::Refused(text),
+            BatchFailure::NeedsServices(text) => Self::NeedsServices(text),
+            BatchFailure::Failed(text) => Self::Failed(text),
+            BatchFailure::Undecided(text) => Self::Undecided(text),
         }
     }
 }

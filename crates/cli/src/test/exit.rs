@@ -36,7 +36,7 @@ impl From<Error> for Stop {
 }
 
 impl Stop {
-    /// Explains it on standard error, and returns the exit code.
+    /// Prints the error on standard error, and returns the exit code.
     pub fn report(&self) -> u8 {
         say(&one_line(&format!("error: {self}")));
         match self {

@@ -1,4 +1,4 @@
-//! From the command line to the tests to run.
+//! Turning the command line into the tests to run.
 
 use faultline_nodes::{Nemesis, Test, system};
 use faultline_systems::text::{excerpt, listed};
@@ -35,7 +35,7 @@ pub struct Plan {
     pub may_shrink: bool,
     pub logging: Logging,
     pub destination: Destination,
-    /// The recorded run that it repeats.
+    /// The recorded run that this plan repeats, if any.
     pub original: Option<Original>,
 }
 
@@ -90,7 +90,7 @@ pub fn param(test: &Test, name: &str) -> String {
 fn params(args: &Args) -> Result<Vec<(String, String)>, String> {
     let (first, nodes) = nodes(args)?;
     let writes_per_key = match args.max_writes_per_key.parse::<u64>() {
-        Ok(most) => most.min(WRITES_PER_KEY_MAX).to_string(),
+        Ok(limit) => limit.min(WRITES_PER_KEY_MAX).to_string(),
         Err(_) => args.max_writes_per_key.clone(),
     };
     let mut settings = vec![

@@ -27,7 +27,7 @@ use output::Output;
 
 const INSPECTION_INTERVAL: Span = Span::from_millis(50);
 
-/// Dropping it ends the processes.
+/// A cluster whose nodes are real processes. Dropping it ends them.
 pub struct Processes<'a> {
     executable: &'a Executable,
     args: &'a [String],
@@ -36,12 +36,12 @@ pub struct Processes<'a> {
     output: Output,
     /// The latest time that has been reported.
     reached: Time,
-    inspected: Time,
+    last_inspection: Time,
     lost: Span,
     /// When each message was due at its node, and how much later it was handed over.
     delays: Vec<(Time, Span)>,
     /// The value of `Clock::lost` when the latest delay was recorded.
-    lost_earlier: Span,
+    lost_at_last_delay: Span,
     has_output: bool,
 }
 
@@ -55,10 +55,10 @@ impl<'a> Processes<'a> {
             output: Output::new(Arc::clone(&clock)),
             clock,
             reached: Time::ZERO,
-            inspected: Time::ZERO,
+            last_inspection: Time::ZERO,
             lost: Span::ZERO,
             delays: Vec::new(),
-            lost_earlier: Span::ZERO,
+            lost_at_last_delay: Span::ZERO,
             has_output: false,
         }
     }
@@ -78,10 +78,10 @@ impl<'a> Processes<'a> {
 
     fn inspect(&mut self) -> Option<Event> {
         let now = self.reached;
-        if now.since(self.inspected) < INSPECTION_INTERVAL {
+        if now.since(self.last_inspection) < INSPECTION_INTERVAL {
             return None;
         }
-        self.inspected = now;
+        self.last_inspection = now;
         let mut nodes = self.nodes.iter_mut();
         nodes.find_map(|(id, node)| Some(Event::new(now, *id, node.inspect(now)?)))
     }
@@ -121,9 +121,9 @@ impl Cluster for Processes<'_> {
         // The nodes' timers run on real time, so the delay includes however far the clock was set
         // back since the previous message.
         let lost = self.clock.lost();
-        let hidden = lost - mem::replace(&mut self.lost_earlier, lost);
+        let set_back = lost - mem::replace(&mut self.lost_at_last_delay, lost);
         self.delays
-            .push((now, self.clock.now().since(now) + hidden));
+            .push((now, self.clock.now().since(now) + set_back));
         if let Some(node) = self.nodes.get_mut(&id) {
             node.write(line);
         }

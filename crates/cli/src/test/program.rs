@@ -1,4 +1,4 @@
-//! The program that `--bin` names.
+//! Finding and identifying the program that `--bin` names.
 
 use std::borrow::Cow;
 use std::env::consts::EXE_SUFFIX;
@@ -13,7 +13,7 @@ use faultline_wasi::Module;
 use super::processes::Executable;
 use crate::input;
 
-/// Enough of a file to tell what kind it is.
+/// How much of a file is read to tell what kind it is.
 const HEAD_BYTES: u64 = 8 << 10;
 
 pub struct Program {
@@ -52,7 +52,7 @@ impl Program {
         })
     }
 
-    /// Its name with its arguments, since the name may be only an interpreter's.
+    /// The program's name with its arguments, since the name may be only an interpreter's.
     pub fn title(&self) -> String {
         if self.args.is_empty() {
             self.name.clone()
@@ -73,7 +73,7 @@ impl Program {
         }
     }
 
-    /// The command that runs it through a recorded test.
+    /// The shell command that runs this program through a recorded test.
     pub fn replay_command(&self, recording: &Path) -> String {
         let recording = recording.to_string_lossy();
         let mut words = vec!["faultline", "replay", &recording, "--bin", &self.name];
@@ -162,7 +162,7 @@ mod tests {
         assert_eq!(found("main", ".rs"), Some(folder.join("main.rs")));
         assert_eq!(found("main.rs", ".rs"), Some(folder.join("main.rs")));
         assert_eq!(found("main", ""), None);
-        // A folder of the same name does not hide it.
+        // A folder of the same name does not hide the file.
         assert_eq!(found("test", ".rs"), Some(folder.join("test.rs")));
     }
 }

@@ -12,10 +12,10 @@ use crate::failure::{one_line, say};
 
 const LOG_INTERVAL: Duration = Duration::from_secs(5);
 
-/// The line disappears when this is dropped.
+/// A status line on standard error, which disappears when this is dropped.
 pub struct StatusLine {
     bar: ProgressBar,
-    logged: Mutex<Instant>,
+    last_logged: Mutex<Instant>,
 }
 
 impl StatusLine {
@@ -27,17 +27,17 @@ impl StatusLine {
         bar.enable_steady_tick(Duration::from_millis(100));
         Self {
             bar,
-            logged: Mutex::new(Instant::now()),
+            last_logged: Mutex::new(Instant::now()),
         }
     }
 
     pub fn show(&self, text: &str) {
         self.show_in_terminal(text);
         if self.bar.is_hidden()
-            && let Ok(mut logged) = self.logged.lock()
-            && logged.elapsed() >= LOG_INTERVAL
+            && let Ok(mut last_logged) = self.last_logged.lock()
+            && last_logged.elapsed() >= LOG_INTERVAL
         {
-            *logged = Instant::now();
+            *last_logged = Instant::now();
             say(text);
         }
     }
@@ -46,13 +46,13 @@ impl StatusLine {
         self.bar.set_message(text.to_owned());
     }
 
-    /// Writes a line that stays.
+    /// Writes a permanent line above the status line.
     pub fn print(&self, line: &str) {
         self.bar.suspend(|| say(&one_line(line)));
     }
 }
 
-/// How far a run has come.
+/// The status line's text, which says how far a run has come.
 pub fn describe(now: Time, progress: &Progress) -> String {
     let Some((start, end)) = progress.workload else {
         return format!("Setting up the nodes: {:.0} s", now.as_secs_f64());

@@ -66,7 +66,7 @@ pub struct Original {
 }
 
 impl Original {
-    /// Says how closely a new run has repeated it.
+    /// Says how closely a new run has repeated the recorded one.
     pub(super) fn compare(&self, program: &Program, outcome: &Outcome) -> String {
         let (Some(recorded), Some(module)) = (&self.module, program.hash()) else {
             return "same seed and faults, but real processes never repeat their timing".into();

@@ -82,7 +82,7 @@ impl Search<'_> {
         self.status.show(&lock().progress(seeds.count()));
         in_parallel(seeds.count() as usize, threads, |index| {
             let seed = seeds.from + index as u64;
-            if lock().wants(seed) {
+            if lock().needs_seed(seed) {
                 let outcome = self.run(&self.plan.with_seed(seed), &mut Quiet)?;
                 let mut tally = lock();
                 tally.add(outcome);
@@ -95,7 +95,7 @@ impl Search<'_> {
         // Drop the seeds after `last_seed`. Which of them had begun depends on thread timing, and
         // the result must be deterministic.
         let mut runs = std::mem::take(&mut tally.runs);
-        runs.retain(|run| tally.wants(run.seed));
+        runs.retain(|run| tally.needs_seed(run.seed));
         runs.sort_by_key(|run| run.seed);
         let seed = runs
             .iter()
@@ -130,7 +130,8 @@ impl Search<'_> {
     }
 }
 
-/// The seeds so far. Only one whole outcome is kept, however many there are.
+/// The results of the seeds run so far. Only one full outcome is kept, however many seeds there
+/// are.
 #[derive(Default)]
 struct Tally {
     runs: Vec<Summary>,
@@ -142,16 +143,16 @@ struct Tally {
 }
 
 impl Tally {
-    fn wants(&self, seed: u64) -> bool {
+    fn needs_seed(&self, seed: u64) -> bool {
         self.last_seed.is_none_or(|last| seed <= last)
     }
 
     fn add(&mut self, outcome: Outcome) {
         use MistakeKind::{Limit, Storm, Unsupported};
         let run = outcome.summary();
-        let is_hopeless =
+        let stops_search =
             outcome.workload.is_none() || matches!(run.mistake, Some(Limit | Storm | Unsupported));
-        if is_hopeless && self.wants(run.seed) {
+        if stops_search && self.needs_seed(run.seed) {
             self.last_seed = Some(run.seed);
         }
         if self
@@ -176,7 +177,8 @@ impl Tally {
 
 type Rank = (u32, u64);
 
-/// The seed breaks ties, so that the choice does not depend on which thread finishes first.
+/// The order in which runs are preferred for the report, lowest first. The seed breaks ties, so
+/// that the choice does not depend on which thread finishes first.
 const fn rank(run: &Summary) -> Rank {
     (run.rank(), run.seed)
 }

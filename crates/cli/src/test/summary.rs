@@ -63,22 +63,22 @@ pub fn text(plan: &Plan, tested: &Tested, report: &Report, page: &Path, command:
             .as_ref()
             .map(|original| ("Recording", original.compare(&plan.program, outcome))),
     );
-    facts.extend(seeds(plan, &tested.runs, outcome.test.seed));
-    facts.extend(shrinking(tested));
-    facts.extend(faults(outcome));
+    facts.extend(seeds_row(plan, &tested.runs, outcome.test.seed));
+    facts.extend(shrinking_row(tested));
+    facts.extend(fault_rows(outcome));
     if outcome.mistake.is_none() && !outcome.results.requests.is_empty() {
-        facts.extend(figures(outcome, tested.overload.is_some()));
+        facts.extend(statistics_rows(outcome, tested.overload.is_some()));
     }
-    let again = if outcome.is_deterministic {
+    let rerun_label = if outcome.is_deterministic {
         "Reproduce"
     } else {
         "Run again"
     };
-    let next = vec![
+    let next_steps = vec![
         ("Report", page.display().to_string()),
-        (again, command.into()),
+        (rerun_label, command.into()),
     ];
-    for rows in [facts, next].iter().filter(|rows| !rows.is_empty()) {
+    for rows in [facts, next_steps].iter().filter(|rows| !rows.is_empty()) {
         text.push('\n');
         for (label, value) in rows {
             text += &format!("  {:<16}{}\n", style(label).dim(), one_line(value));
@@ -87,18 +87,18 @@ pub fn text(plan: &Plan, tested: &Tested, report: &Report, page: &Path, command:
     text.trim_end().into()
 }
 
-fn seeds(plan: &Plan, runs: &[Summary], shown: u64) -> Option<Row> {
+fn seeds_row(plan: &Plan, runs: &[Summary], reported_seed: u64) -> Option<Row> {
     if plan.seeds.count() == 1 {
         return None;
     }
-    let with = |validity| runs.iter().filter(move |run| run.validity == validity);
-    let mut parts = vec![format!("{} valid", with(Validity::Valid).count())];
+    let runs_with = |validity| runs.iter().filter(move |run| run.validity == validity);
+    let mut parts = vec![format!("{} valid", runs_with(Validity::Valid).count())];
     for (validity, name) in [
         (Validity::Invalid, "invalid"),
         (Validity::Unknown, "unknown"),
     ] {
-        let count = with(validity).count();
-        let first = with(validity)
+        let count = runs_with(validity).count();
+        let first = runs_with(validity)
             .take(SEEDS_SHOWN)
             .map(|run| run.seed.to_string());
         let rest = (count > SEEDS_SHOWN).then(|| "others".to_owned());
@@ -109,16 +109,16 @@ fn seeds(plan: &Plan, runs: &[Summary], shown: u64) -> Option<Row> {
             ));
         }
     }
-    if let left @ 1.. = plan.seeds.count() - runs.len() as u64 {
-        parts.push(format!("{left} not run"));
+    if let not_run @ 1.. = plan.seeds.count() - runs.len() as u64 {
+        parts.push(format!("{not_run} not run"));
     }
     Some((
         "Seeds",
-        format!("{}; this is seed {shown}", parts.join(", ")),
+        format!("{}; this is seed {reported_seed}", parts.join(", ")),
     ))
 }
 
-fn shrinking(
+fn shrinking_row(
     Tested {
         outcome, shrinking, ..
     }: &Tested,
@@ -146,7 +146,7 @@ fn shrinking(
     })
 }
 
-fn faults(outcome: &Outcome) -> Vec<Row> {
+fn fault_rows(outcome: &Outcome) -> Vec<Row> {
     let episodes = outcome.episodes();
     let mut rows = Vec::new();
     for episode in episodes.iter().take(FAULTS_SHOWN) {
@@ -164,7 +164,7 @@ fn faults(outcome: &Outcome) -> Vec<Row> {
     rows
 }
 
-fn figures(outcome: &Outcome, was_overloaded: bool) -> Vec<Row> {
+fn statistics_rows(outcome: &Outcome, was_overloaded: bool) -> Vec<Row> {
     let statuses = [
         (Status::Ok, "succeeded"),
         (Status::Fail, "failed"),
@@ -181,12 +181,12 @@ fn figures(outcome: &Outcome, was_overloaded: bool) -> Vec<Row> {
     });
     let mut rows = vec![("Requests", counts.collect::<Vec<_>>().join(", "))];
     let latencies = [
-        spread("Latency", &outcome.latencies()),
-        spread("Stable latency", &outcome.results.stable_latencies),
+        latency_row("Latency", &outcome.latencies()),
+        latency_row("Stable latency", &outcome.results.stable_latencies),
     ];
-    let doubt = if was_overloaded { " (unreliable)" } else { "" };
+    let caveat = if was_overloaded { " (unreliable)" } else { "" };
     let latencies = latencies.into_iter().flatten();
-    rows.extend(latencies.map(|(label, text)| (label, text + doubt)));
+    rows.extend(latencies.map(|(label, text)| (label, text + caveat)));
     let per_operation = outcome.summary().messages_per_op;
     rows.push((
         "Messages",
@@ -195,7 +195,7 @@ fn figures(outcome: &Outcome, was_overloaded: bool) -> Vec<Row> {
     rows
 }
 
-fn spread(label: &'static str, sorted: &[Span]) -> Option<Row> {
+fn latency_row(label: &'static str, sorted: &[Span]) -> Option<Row> {
     let at = |fraction| quantile(sorted, fraction).map(millis);
     Some((
         label,

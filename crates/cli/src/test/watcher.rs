@@ -1,4 +1,4 @@
-//! Following a run: its progress, its logs, and Ctrl-C.
+//! Watching a test while it runs: showing its progress, writing its logs and handling Ctrl-C.
 
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
@@ -13,13 +13,13 @@ use super::{Plan, Stop, Store};
 
 /// When to tell the user that nodes have not sent `init_ok` yet. They may only be slow, so no
 /// advice is given until the timeout.
-const NOTICE_AT: Time = Time::from_secs(2);
+const INIT_NOTICE_AT: Time = Time::from_secs(2);
 
 static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
-/// Makes Ctrl-C end the run in good order, and a second one end it at once.
+/// Installs a handler so that Ctrl-C ends the run cleanly, and a second Ctrl-C exits at once.
 pub fn catch_interrupts() {
-    // Without a handler, the nodes still end with this process.
+    // An error is ignored, because the nodes end with this process even without a handler.
     let _ = ctrlc::set_handler(|| {
         if INTERRUPTED.swap(true, Ordering::Relaxed) {
             process::exit(Stop::Interrupted.report().into());
@@ -44,7 +44,7 @@ pub struct Watcher<'a> {
     plan: &'a Plan,
     store: &'a Store,
     status: &'a StatusLine,
-    /// The nodes that have yet to send `init_ok`; none once `NOTICE_AT` has passed, or for a WASI
+    /// The nodes that have yet to send `init_ok`; none once `INIT_NOTICE_AT` has passed, or for a WASI
     /// module.
     awaited: Option<BTreeSet<String>>,
 }
@@ -67,7 +67,7 @@ impl<'a> Watcher<'a> {
 
 impl Observer for Watcher<'_> {
     fn progress(&mut self, now: Time, progress: &Progress) -> ControlFlow<()> {
-        let is_due = now >= NOTICE_AT || progress.workload.is_some();
+        let is_due = now >= INIT_NOTICE_AT || progress.workload.is_some();
         if let Some(awaited) = self.awaited.take_if(|_| is_due)
             && let Some(node) = awaited.first()
         {

@@ -11,13 +11,17 @@ use crate::goal::link_to;
 use crate::parallel::in_parallel;
 
 /// How many designs `--mutants` tries, unless `--designs` says.
-const DESIGNS: u32 = 200;
-/// The most such designs that are reported, simplest first, since one loophole lets many through.
+const DEFAULT_DESIGN_COUNT: u32 = 200;
+/// The most designs that are reported as winning by a loophole. The simplest come first, since one
+/// loophole lets many designs through.
 const TRICKS_SHOWN: usize = 5;
 
 pub fn findings(args: &Args, course: &Course, key: &AnswerKey) -> Result<Vec<Finding>, Failure> {
     let mut findings = key.prove(!args.solution_only);
-    let Some(count) = args.designs.or(args.mutants.then_some(DESIGNS)) else {
+    let Some(count) = args
+        .designs
+        .or(args.mutants.then_some(DEFAULT_DESIGN_COUNT))
+    else {
         return Ok(findings);
     };
     let suspects = key.suspects(args.seed, count as usize);

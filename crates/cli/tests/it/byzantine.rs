@@ -2,17 +2,17 @@
 
 use crate::trials::Trials;
 
-/// Every combination of messages that a traitor can send to the listeners, each as a timeline.
-fn strategies(traitor: &str, listeners: &[&str], words: &[&str]) -> Vec<String> {
-    let Some((to, others)) = listeners.split_first() else {
+/// Every combination of messages that a traitor can send to the recipients, each as a timeline.
+fn strategies(traitor: &str, recipients: &[&str], orders: &[&str]) -> Vec<String> {
+    let Some((to, others)) = recipients.split_first() else {
         return vec![String::new()];
     };
     let mut all = Vec::new();
-    for rest in strategies(traitor, others, words) {
+    for rest in strategies(traitor, others, orders) {
         all.extend(
-            words
+            orders
                 .iter()
-                .map(|word| format!("0s tell {traitor} {to} {word}; {rest}")),
+                .map(|order| format!("0s tell {traitor} {to} {order}; {rest}")),
         );
     }
     all
@@ -21,8 +21,8 @@ fn strategies(traitor: &str, listeners: &[&str], words: &[&str]) -> Vec<String> 
 #[test]
 fn four_generals_survive_whatever_one_traitor_says() {
     let trials = Trials::new("byzantine", "strategies");
-    let words = &["attack", "retreat", "nothing"][..faultline_testing::seeds(2, 3).count().min(3)];
-    for (options, traitor, listeners) in [
+    let orders = &["attack", "retreat", "nothing"][..faultline_testing::seeds(2, 3).count().min(3)];
+    for (options, traitor, recipients) in [
         (
             "--set traitors=commander",
             "C",
@@ -31,7 +31,7 @@ fn four_generals_survive_whatever_one_traitor_says() {
         ("--set order=attack", "L2", &["L1", "L3"]),
         ("--set order=retreat", "L2", &["L1", "L3"]),
     ] {
-        for timeline in strategies(traitor, listeners, words) {
+        for timeline in strategies(traitor, recipients, orders) {
             let report = trials.run(options, &timeline);
             let states =
                 ["agreement", "validity", "termination"].map(|name| &report["properties"][name]);
@@ -51,7 +51,7 @@ fn one_traitor_costs_two_rounds_and_nine_messages() {
 }
 
 #[test]
-fn the_search_beats_too_few_generals_and_too_many_traitors() {
+fn the_search_finds_violations_with_too_few_generals_or_too_many_traitors() {
     let trials = Trials::new("byzantine", "search");
     trials.assert_breaks("validity", "--set generals=3");
     trials.assert_breaks("agreement", "--set traitors=both");
@@ -71,7 +71,7 @@ fn both_safety_and_liveness_need_synchrony() {
 }
 
 #[test]
-fn only_a_traitor_can_be_told_to_lie_and_only_in_known_words() {
+fn the_tell_command_needs_a_traitor_a_known_recipient_and_a_known_order() {
     let trials = Trials::new("byzantine", "commands");
     let timeline = "0s tell C L1 retreat; 0s tell L2 L1 flee; 0s tell L2 L9 retreat";
     let report = trials.run("--set generals=3 --set lies=manual", timeline);

@@ -2,7 +2,7 @@
 
 use crate::trials::Trials;
 
-const QUIET: &str = "--set auto=off --until 11s";
+const NO_WORKLOAD: &str = "--set auto=off --until 11s";
 const WRITE: &str = "0s latency 100-100ms; 500ms write Writer";
 
 #[test]
@@ -17,7 +17,7 @@ fn any_one_server_can_carry_on_alone() {
     for (first, second) in [("A", "B"), ("B", "C"), ("C", "A")] {
         let crashes = format!("2s crash {first}; 3s crash {second}");
         let report = chain.run(
-            QUIET,
+            NO_WORKLOAD,
             &format!("{WRITE}; {crashes}; 7s read Reader; 8s write Writer"),
         );
         assert_eq!(report["metrics"]["writes"], 2, "{crashes}");

@@ -1,4 +1,4 @@
-//! Invisible and look-alike characters in a course's TOML files are named.
+//! Tests that lint identifies invisible and look-alike characters in a course's TOML files.
 
 use crate::grade::course;
 
@@ -7,7 +7,7 @@ const LESSON: &str = "01-ids/lesson.toml";
 const GLOSSARY: &str = "[[terms]]\nname = \"ID\"\n";
 
 /// Lint's output after the first `from` in a file is replaced, and the line of that change.
-fn linted(name: &str, file: &str, from: &str, to: &str) -> (String, usize) {
+fn lint_after_replacing(name: &str, file: &str, from: &str, to: &str) -> (String, usize) {
     let scratch = course(name);
     let path = format!("lessons/{file}");
     let text = match file {
@@ -24,7 +24,7 @@ fn linted(name: &str, file: &str, from: &str, to: &str) -> (String, usize) {
 #[test]
 fn a_character_that_breaks_the_syntax_is_named_at_its_line() {
     for file in [TESTS, LESSON, "course.toml", "glossary.toml"] {
-        for (from, to, named) in [
+        for (from, to, description) in [
             (
                 " = ",
                 "\u{a0}= ",
@@ -59,18 +59,18 @@ fn a_character_that_breaks_the_syntax_is_named_at_its_line() {
             ("\"\n", "\"\u{feff}\n", "a byte order mark (U+FEFF)"),
             ("\"\n", "\u{b}\"\n", "a control character (U+000B)"),
         ] {
-            let (output, line) = linted("characters-syntax", file, from, to);
-            let is_right = |output_line: &str| {
-                output_line.contains(&format!(".toml:{line}:")) && output_line.contains(named)
+            let (output, line) = lint_after_replacing("characters-syntax", file, from, to);
+            let is_expected = |output_line: &str| {
+                output_line.contains(&format!(".toml:{line}:")) && output_line.contains(description)
             };
-            assert!(output.lines().any(is_right), "{file}, {to:?}: {output}");
+            assert!(output.lines().any(is_expected), "{file}, {to:?}: {output}");
         }
     }
 }
 
 #[test]
 fn a_character_that_disguises_a_value_is_named() {
-    for (file, from, to, named) in [
+    for (file, from, to, description) in [
         (
             LESSON,
             "\"lab\"",
@@ -91,9 +91,9 @@ fn a_character_that_disguises_a_value_is_named() {
         ),
         (TESTS, "crash {", "cr\u{ad}ash {", "a soft hyphen (U+00AD)"),
     ] {
-        let (output, line) = linted("characters-value", file, from, to);
+        let (output, line) = lint_after_replacing("characters-value", file, from, to);
         assert!(
-            output.contains(&format!("line {line} has {named}")),
+            output.contains(&format!("line {line} has {description}")),
             "{output}"
         );
     }
@@ -102,7 +102,7 @@ fn a_character_that_disguises_a_value_is_named() {
 #[test]
 fn prose_and_comments_are_not_blamed_for_another_mistake() {
     let mistake = "# It\u{2019}s\u{a0}fine.\nnote = \"5\u{a0}s\"\nkey value\n[[suites]]";
-    let (output, line) = linted("characters-prose", TESTS, "[[suites]]", mistake);
+    let (output, line) = lint_after_replacing("characters-prose", TESTS, "[[suites]]", mistake);
     assert!(
         output.contains(&format!("tests.toml:{}:", line + 2)),
         "{output}"

@@ -11,7 +11,7 @@ fn search(line: &str) -> Value {
 
 #[test]
 fn broken_settings_have_counterexamples_that_their_links_reproduce() {
-    for (line, most) in [
+    for (line, max_faults) in [
         ("bully --property one_leader --faults partition", 1),
         ("bully --property everyone_agrees --faults partition", 1),
         ("raft --set nodes=3 --property a_leader --faults crash", 2),
@@ -27,12 +27,15 @@ fn broken_settings_have_counterexamples_that_their_links_reproduce() {
         let report = search(line);
         assert_eq!(report["found"], 1, "faultline check {line}");
         assert!(
-            report["schedule"].as_array().unwrap().len() <= most,
+            report["schedule"].as_array().unwrap().len() <= max_faults,
             "{line}: {report}"
         );
-        let again = json_of(&["replay", report["link"].as_str().unwrap()]);
+        let replayed = json_of(&["replay", report["link"].as_str().unwrap()]);
         let property = report["property"].as_str().unwrap();
-        assert_eq!(again["properties"][property], "violated", "{line}: {again}");
+        assert_eq!(
+            replayed["properties"][property], "violated",
+            "{line}: {replayed}"
+        );
     }
 }
 
@@ -82,7 +85,7 @@ fn a_counter_in_memory_is_caught_in_a_few_runs_by_one_crash_of_a_server() {
 }
 
 #[test]
-fn a_program_that_drives_its_run_sees_the_faults_that_it_is_judged_by() {
+fn a_program_that_drives_its_own_run_is_checked_under_the_injected_faults() {
     let found = |file: &str| {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/07-capstone");
         let code = format!("--code={folder}/{file}");

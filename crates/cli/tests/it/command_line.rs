@@ -13,8 +13,10 @@ type Refusal<'a> = (&'a [&'a str], &'a [&'a str]);
 /// Errors that the command line produces itself.
 #[test]
 fn arguments_that_make_no_sense_are_refused_in_one_line() {
-    let nowhere = std::env::temp_dir().join("no-such-lessons");
-    let nowhere = nowhere.to_str().expect("the folder has a name in text");
+    let missing_folder = std::env::temp_dir().join("no-such-lessons");
+    let missing_folder = missing_folder
+        .to_str()
+        .expect("the folder has a name in text");
     let table: &[Refusal] = &[
         (
             &[],
@@ -33,7 +35,7 @@ fn arguments_that_make_no_sense_are_refused_in_one_line() {
         (&["run", ""], &["sharding"]),
         (&["run", "a\nb"], &["a\\nb", "sharding"]),
         (
-            &["run", "01-small", "--lessons", nowhere],
+            &["run", "01-small", "--lessons", missing_folder],
             &["no-such-lessons"],
         ),
         (&["run", "sharding", "--set", "nodes"], &["name=value"]),
@@ -117,7 +119,7 @@ fn arguments_that_make_no_sense_are_refused_in_one_line() {
         (&["run", "sharding", "extra"], &["extra", "--set"]),
         (&["replay"], &["LINK_OR_FILE", "link", "run file"]),
         (&["list", "shardng"], &["did you mean \"sharding\"?"]),
-        (&["lint", nowhere], &["no-such-lessons"]),
+        (&["lint", missing_folder], &["no-such-lessons"]),
         (&["bench"], &["WORKLOAD", "mm1, pingring, timers"]),
         (&["bench", "mm2"], &["mm1, pingring, timers", "'mm1'"]),
         (
@@ -148,7 +150,7 @@ fn arguments_that_make_no_sense_are_refused_in_one_line() {
         lines.push_str(&format!("faultline {args:?}\n    {line}"));
     }
     let lines = lines
-        .replace(nowhere, "NOWHERE")
+        .replace(missing_folder, "NOWHERE")
         .replace(&systems, "SYSTEMS");
     insta::assert_snapshot!("refusals", lines);
 }
@@ -267,7 +269,7 @@ fn lists_are_complete() {
 }
 
 #[test]
-fn lint_finds_the_lessons_and_their_faults() {
+fn lint_finds_the_lessons_and_their_problems() {
     check(&["lint"], Expect::Text(&["1 lesson checked: no problems"]));
     let folder = "../../../faulty";
     check(
@@ -281,19 +283,22 @@ fn lint_finds_the_lessons_and_their_faults() {
         ]),
     );
     let text = stdout(&["lint", folder]);
-    let (faults, last) = text.trim_end().rsplit_once('\n').expect("several lines");
-    for fault in faults.lines() {
-        let parts: Vec<&str> = fault.splitn(4, ':').collect();
-        let place: Vec<u32> = parts[1..3]
+    let (diagnostics, last) = text.trim_end().rsplit_once('\n').expect("several lines");
+    for diagnostic in diagnostics.lines() {
+        let parts: Vec<&str> = diagnostic.splitn(4, ':').collect();
+        let position: Vec<u32> = parts[1..3]
             .iter()
             .map(|number| number.parse().unwrap())
             .collect();
-        assert!(place.iter().all(|number| *number >= 1), "{fault}");
-        assert!(parts[3].len() > 10, "{fault}");
+        assert!(position.iter().all(|number| *number >= 1), "{diagnostic}");
+        assert!(parts[3].len() > 10, "{diagnostic}");
     }
     assert_eq!(
         last,
-        format!("2 lessons checked: {} problems", faults.lines().count())
+        format!(
+            "2 lessons checked: {} problems",
+            diagnostics.lines().count()
+        )
     );
     check(
         &["run", "01-small", "--lessons", folder],

@@ -41,7 +41,8 @@ fn read(file: &str) -> String {
     std::fs::read_to_string(pinned(file)).expect(file)
 }
 
-/// Each row is a case, a JSON pointer, the new value and a phrase from the changelog.
+/// Parses the table of announced corrections to recorded results. Each row has a case, a JSON
+/// pointer, the new value and a phrase from the changelog.
 fn corrections(table: &str, changelog: &str) -> Result<BTreeMap<(String, String), Value>, String> {
     let changelog = changelog.split_whitespace().collect::<Vec<_>>().join(" ");
     let row = |line: &str| match line.split('\t').collect::<Vec<_>>()[..] {
@@ -99,7 +100,7 @@ impl Case {
             .lines()
             .filter(|line| line.starts_with("  -") || line.starts_with("      --"));
         let flags: Vec<_> = options.flat_map(str::split_whitespace).collect();
-        let gone = self
+        let missing = self
             .fields
             .iter()
             .filter(|field| !fields.contains(*field))
@@ -115,20 +116,20 @@ impl Case {
             );
         let exit =
             (reply.code != self.exit).then(|| format!("exit code {} {}", self.exit, reply.err));
-        gone.cloned().chain(exit).collect()
+        missing.cloned().chain(exit).collect()
     }
 
     /// The results that differ, as pointer and value.
     fn differences(&self, reply: &Reply, corrected: impl Fn(&str) -> Option<Value>) -> Vec<String> {
-        let mut wanted = Vec::new();
+        let mut expected = Vec::new();
         for (pointer, value) in &self.results {
             match value {
-                Value::Object(members) => wanted.extend(
+                Value::Object(members) => expected.extend(
                     members
                         .iter()
                         .map(|(name, member)| (format!("{pointer}/{name}"), member)),
                 ),
-                _ => wanted.push((pointer.clone(), value)),
+                _ => expected.push((pointer.clone(), value)),
             }
         }
         let json: Value = reply.out.parse().unwrap_or_default();
@@ -137,7 +138,7 @@ impl Case {
             (found != corrected(&pointer).as_ref().unwrap_or(value))
                 .then(|| format!("{pointer}\t{found}"))
         };
-        wanted.into_iter().filter_map(differs).collect()
+        expected.into_iter().filter_map(differs).collect()
     }
 }
 
@@ -145,13 +146,18 @@ fn check_file(file: &str, count: usize, parse: fn(&str) -> Case) {
     check_lines(file, count, parse, |_| true);
 }
 
-fn check_lines(file: &str, count: usize, parse: fn(&str) -> Case, wanted: impl Fn(u64) -> bool) {
+fn check_lines(
+    file: &str,
+    count: usize,
+    parse: fn(&str) -> Case,
+    is_selected: impl Fn(u64) -> bool,
+) {
     let corrections = corrections(&read("corrections.tsv"), &read("../../CHANGELOG.md")).unwrap();
     let text = read(file);
     assert_eq!(text.lines().count(), count, "{file} must not change");
     let mut problems = String::new();
     for (number, case) in (1..).zip(text.lines().map(parse)) {
-        if !wanted(number) {
+        if !is_selected(number) {
             continue;
         }
         let name = format!("{file}:{number}");
@@ -206,8 +212,8 @@ fn pinned_programs_give_the_same_results() {
 /// Checks every eighth line by default, and all in a full sweep.
 fn check_sample(file: &str, count: usize) {
     let remainders: Vec<u64> = faultline_testing::seeds(1, 8).collect();
-    let wanted = |line: u64| remainders.contains(&(line % 8 + 1));
-    check_lines(file, count, json_case, wanted);
+    let is_selected = |line: u64| remainders.contains(&(line % 8 + 1));
+    check_lines(file, count, json_case, is_selected);
 }
 
 #[test]
@@ -261,7 +267,7 @@ fn links_replay_with_their_fingerprints() {
     check_file("b49450f4/links.tsv", 7, case);
 }
 
-/// A line has a design's file, its fingerprint, and perhaps a fault.
+/// Parses a line of `designs.tsv`, which has a design's file, its fingerprint, and perhaps a fault.
 fn design_case(folder: &str, line: &str) -> Case {
     let fields: Vec<_> = line.split('\t').collect();
     let run = format!(
@@ -289,7 +295,7 @@ fn designs_keep_their_fingerprints() {
 
 /// Grades one goal in `every` of a release by default, and all in a full sweep.
 fn check_goals(release: &str, count: usize, every: usize) {
-    let here = Scratch::new(&format!("goals-{release}"));
+    let scratch = Scratch::new(&format!("goals-{release}"));
     let goals = read(&format!("{release}/goals.tsv"));
     assert_eq!(goals.lines().count(), count);
     let sample = |first: u64| goals.lines().skip(first as usize % every).step_by(every);
@@ -297,8 +303,8 @@ fn check_goals(release: &str, count: usize, every: usize) {
         let [lesson, goal, link] = line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{line}");
         };
-        here.write("hand-in.txt", link);
-        let reply = here.call(&format!("grade {lesson} hand-in.txt --goal {goal}"));
+        scratch.write("hand-in.txt", link);
+        let reply = scratch.call(&format!("grade {lesson} hand-in.txt --goal {goal}"));
         assert_eq!(reply.code, 0, "{lesson} {goal}: {reply:?}");
     }
 }
@@ -326,23 +332,23 @@ fn a_recording_keeps_its_finding() {
 #[test]
 #[cfg(unix)]
 fn a_module_fails_its_test_and_its_recording_as_it_did() {
-    let here = Scratch::new("released-module");
+    let scratch = Scratch::new("released-module");
     for file in ["broadcast.wasm", "broadcast.faultline"] {
-        here.write(file, std::fs::read(pinned("d0ac6bed").join(file)).unwrap());
+        scratch.write(file, std::fs::read(pinned("d0ac6bed").join(file)).unwrap());
     }
     let test = "test -w broadcast --bin broadcast.wasm --node-count 3 --time-limit 12";
-    assert_eq!(here.call(test).code, 0);
+    assert_eq!(scratch.call(test).code, 0);
     for command in [
         "replay broadcast.faultline --bin broadcast.wasm",
         &format!("{test} --nemesis partition --nemesis-interval 2 --no-shrink"),
     ] {
-        let reply = here.call(command);
+        let reply = scratch.call(command);
         assert_eq!(reply.code, 1, "{reply:?}");
-        let results = here.read("store/latest/results.edn");
+        let results = scratch.read("store/latest/results.edn");
         for part in [":ok-count 65", ":msgs-per-op 1.2", ":lost-count 19"] {
             assert!(results.contains(part), "{command}: {results}");
         }
-        let replayed = here.call("replay store/latest/run.faultline").json();
+        let replayed = scratch.call("replay store/latest/run.faultline").json();
         assert_eq!(replayed["fingerprint"], "3423fcdd8b169fe1", "{command}");
     }
 }
@@ -362,9 +368,9 @@ fn names_remain() {
     ]
     .map(|folder| read(&format!("{folder}/names.txt")));
     for line in released.iter().flat_map(|names| names.lines()) {
-        let (place, names) = line.split_once(": ").expect(line);
+        let (location, names) = line.split_once(": ").expect(line);
         let system = |name| named(&all["systems"], name);
-        let (list, pointer) = match place.split(' ').collect::<Vec<_>>()[..] {
+        let (list, pointer) = match location.split(' ').collect::<Vec<_>>()[..] {
             ["lessons"] => (&all["lessons"], "/slug"),
             ["commands"] => (&all["common_commands"], "/usage"),
             [name, "commands"] => (&system(name)["commands"], "/usage"),
@@ -377,7 +383,7 @@ fn names_remain() {
             .filter_map(|entry| entry.pointer(pointer)?.as_str()?.split(' ').next())
             .collect();
         for name in names.split(' ') {
-            assert!(found.contains(&name), "{place}: {name} is gone");
+            assert!(found.contains(&name), "{location}: {name} is gone");
         }
     }
 }

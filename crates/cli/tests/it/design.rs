@@ -39,8 +39,8 @@ fn folder(name: &str) -> Scratch {
 #[test]
 fn a_crash_loses_writes_unless_a_setting_makes_replication_synchronous() {
     let folder = folder("design-run");
-    let run = |more: &str| {
-        let line = format!("run studio --design shop.toml --until 10s {more} --at 2s");
+    let run = |options: &str| {
+        let line = format!("run studio --design shop.toml --until 10s {options} --at 2s");
         let args: Vec<_> = line.split(' ').chain(["crash A1"]).collect();
         call(&folder.0, &args, b"")
     };
@@ -137,8 +137,8 @@ fn the_search_needs_one_crash_to_lose_a_write_and_its_link_replays() {
         json!([{ "at": "2s", "command": "crash A1" }])
     );
     let link = report["link"].as_str().unwrap();
-    let again = folder.call(&format!("replay {link} --format json")).json();
-    assert_eq!(again["properties"]["no_lost_writes"], "violated");
+    let replayed = folder.call(&format!("replay {link} --format json")).json();
+    assert_eq!(replayed["properties"]["no_lost_writes"], "violated");
     let safe = folder.call(&format!("{check} --set A.replication=sync"));
     assert_eq!(safe.json()["found"], 0);
 }
@@ -147,7 +147,7 @@ fn the_search_needs_one_crash_to_lose_a_write_and_its_link_replays() {
 fn a_check_says_what_it_tested_and_its_exit_code_agrees() {
     let folder = folder("design-verdicts");
     let check = "check studio --design shop.toml --set Users.rate=10 --set A.replication=sync --runs 8 --budget 30m --exit-code";
-    for (more, code, verdict, words) in [
+    for (options, code, verdict, expected_text) in [
         ("", 0, "passed", "Not judged: availability"),
         ("--set A.replicas=0", 1, "broken", "restart A1 --empty"),
         (
@@ -158,9 +158,14 @@ fn a_check_says_what_it_tested_and_its_exit_code_agrees() {
         ),
         ("--until 3s", 3, "inconclusive", "runs were limited to 3 s"),
     ] {
-        let reply = folder.call(&format!("{check} {more}"));
-        assert!(reply.code == code && reply.out.contains(words), "{reply:?}");
-        let report = folder.call(&format!("{check} {more} --format json")).json();
+        let reply = folder.call(&format!("{check} {options}"));
+        assert!(
+            reply.code == code && reply.out.contains(expected_text),
+            "{reply:?}"
+        );
+        let report = folder
+            .call(&format!("{check} {options} --format json"))
+            .json();
         assert_eq!(report["verdict"], verdict);
     }
 }
@@ -201,13 +206,13 @@ fn a_short_check_claims_nothing_and_its_own_limits_do_not_fail_it() {
     let folder = folder("design-short-checks");
     let check =
         "check studio --design shop.toml --set Users.rate=10 --set A.replication=sync --exit-code";
-    for (more, code) in [
+    for (options, code) in [
         ("--runs 1", 0),
         ("--budget 1ms --runs 4", 0),
         ("--runs 1 --set Users.writes=0", 3),
         ("--runs 8 --until 1ms", 3),
     ] {
-        let reply = folder.call(&format!("{check} {more}"));
+        let reply = folder.call(&format!("{check} {options}"));
         assert!(
             reply.code == code && reply.out.starts_with("Inconclusive"),
             "{reply:?}"
@@ -311,8 +316,8 @@ fn the_picture_has_the_parts_as_well_as_the_charts() {
     let svg = folder("design-svg")
         .call("run studio --design shop.toml --until 2s --format svg")
         .out;
-    let (_, drawn) = svg.split_once("</desc>").unwrap();
-    for words in [
+    let (_, drawing) = svg.split_once("</desc>").unwrap();
+    for expected_text in [
         "Users",
         "=Shop, &lt;b&gt;",
         "Database A",
@@ -320,6 +325,6 @@ fn the_picture_has_the_parts_as_well_as_the_charts() {
         "Timeout: ",
         "Lost writes",
     ] {
-        assert!(drawn.contains(words), "{words}");
+        assert!(drawing.contains(expected_text), "{expected_text}");
     }
 }

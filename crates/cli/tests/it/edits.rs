@@ -1,4 +1,5 @@
-//! An edited copy on the command line: its file in a course, and its link.
+//! Tests a lesson's edited copy on the command line, both as an edits file in a course and as a
+//! link.
 
 use crate::scratch::{Scratch, pinned};
 use crate::site::{Published, SITE, course, edit, fails, succeeds, write_page};
@@ -9,33 +10,33 @@ const LINK: &str = include_str!("../../../../tests/compat/v9/link.txt");
 
 #[test]
 fn lint_and_site_apply_a_file_of_edits() {
-    let here = course("edits");
+    let scratch = course("edits");
     edit(
-        &here,
+        &scratch,
         "lessons/course.toml",
         "include = [",
         "include = ['09-bully', ",
     );
-    here.write(FILE, SAMPLE);
-    succeeds(here.call(SITE));
-    assert!(Published::read(&here).has("Zwei Knoten fallen aus."));
+    scratch.write(FILE, SAMPLE);
+    succeeds(scratch.call(SITE));
+    assert!(Published::read(&scratch).has("Zwei Knoten fallen aus."));
 
     edit(
-        &here,
+        &scratch,
         FILE,
         "id = \"silence\"",
         "id = \"silence\"\noriginal = \"0\"",
     );
-    let reply = succeeds(here.call("lint"));
+    let reply = succeeds(scratch.call("lint"));
     assert!(
         reply.err.contains("has changed since you edited it"),
         "{reply:?}"
     );
 
-    edit(&here, FILE, "answer = \"B\"\nnotes", "notes");
+    edit(&scratch, FILE, "answer = \"B\"\nnotes", "notes");
     for command in [SITE, "lint"] {
         fails(
-            here.call(command),
+            scratch.call(command),
             1,
             "09-bully.edits.toml:15:11: step \"silence\", options: Mark",
         );
@@ -44,34 +45,34 @@ fn lint_and_site_apply_a_file_of_edits() {
 
 #[test]
 fn a_course_of_release_0_6_0_is_published_with_its_edits() {
-    let here = Scratch::new("edits-released");
-    write_page(&here);
+    let scratch = Scratch::new("edits-released");
+    write_page(&scratch);
     for (name, text) in faultline_lessons::read_folder(&pinned("b49450f4/lessons")).unwrap() {
-        here.write(&format!("lessons/{name}"), text);
+        scratch.write(&format!("lessons/{name}"), text);
     }
     // The other lessons would take minutes.
     let edited = "['08-gossip', '34-cut-cable', '82-front-page']";
-    edit(&here, "lessons/course.toml", "[\"all\"]", edited);
-    succeeds(here.call(SITE));
-    let site = Published::read(&here);
-    for words in ["Subtítulo definitivo", "Sin reintentos", "Más máquinas"] {
-        assert!(site.has(words), "{words}");
+    edit(&scratch, "lessons/course.toml", "[\"all\"]", edited);
+    succeeds(scratch.call(SITE));
+    let site = Published::read(&scratch);
+    for expected_text in ["Subtítulo definitivo", "Sin reintentos", "Más máquinas"] {
+        assert!(site.has(expected_text), "{expected_text}");
     }
 }
 
 #[test]
 fn a_copys_link_gives_its_worksheet_and_its_runs() {
-    let here = course("edits-link");
+    let scratch = course("edits-link");
     edit(
-        &here,
+        &scratch,
         "lessons/course.toml",
         "include = [",
         "include = ['09-bully', ",
     );
-    let reply = succeeds(here.call(&format!("handout {}", LINK.trim())));
-    for words in ["Wer führt?", "Knoten 3", "Wie viele Anführer", "?story=9."] {
-        assert!(reply.out.contains(words), "{words}");
+    let reply = succeeds(scratch.call(&format!("handout {}", LINK.trim())));
+    for expected_text in ["Wer führt?", "Knoten 3", "Wie viele Anführer", "?story=9."] {
+        assert!(reply.out.contains(expected_text), "{expected_text}");
     }
-    let reply = succeeds(here.call(&format!("replay {} --step 6 --format run", LINK.trim())));
+    let reply = succeeds(scratch.call(&format!("replay {} --step 6 --format run", LINK.trim())));
     assert!(reply.out.contains("crash 2"), "{reply:?}");
 }

@@ -58,7 +58,7 @@ fn scenarios() -> &'static str {
     TESTS.split("[suites.search]").next().unwrap()
 }
 
-fn exploring(name: &str) -> Scratch {
+fn course_with_exploration(name: &str) -> Scratch {
     let scratch = course(name);
     scratch.write(FILE, [scenarios(), TABLE].concat());
     scratch.write("late.py", SAVES_LATE);
@@ -72,7 +72,7 @@ fn grade(scratch: &Scratch, args: &str) -> Value {
 
 #[test]
 fn a_pass_says_what_was_covered_and_within_which_limits() {
-    let scratch = exploring("explore-pass");
+    let scratch = course_with_exploration("explore-pass");
     let graded = grade(&scratch, "right.py");
     assert_eq!(graded["verdict"], "passed", "{graded}");
     assert_eq!([&graded["runs"], &graded["runs_passed"]], [4 + 4 + 8; 2]);
@@ -110,7 +110,7 @@ fn a_pass_says_what_was_covered_and_within_which_limits() {
 
 #[test]
 fn a_single_fault_finds_what_the_scenarios_miss_and_its_link_replays() {
-    let scratch = exploring("explore-fail");
+    let scratch = course_with_exploration("explore-fail");
     let graded = grade(&scratch, "late.py");
     assert_eq!(graded["safety"], "failed", "{graded}");
     let failure = &graded["scenarios"][3]["failure"];
@@ -134,7 +134,7 @@ fn a_single_fault_finds_what_the_scenarios_miss_and_its_link_replays() {
 
 #[test]
 fn a_program_that_fails_a_scenario_is_graded_as_without_exploration() {
-    let scratch = exploring("explore-skip");
+    let scratch = course_with_exploration("explore-skip");
     let graded = grade(&scratch, "forgets.py --points 10");
     assert_eq!(graded["verdict"], "failed");
     scratch.write(FILE, scenarios());
@@ -143,7 +143,7 @@ fn a_program_that_fails_a_scenario_is_graded_as_without_exploration() {
 
 #[test]
 fn a_requirement_of_exploration_alone_is_undecided_until_it_begins() {
-    let scratch = exploring("explore-unbegun");
+    let scratch = course_with_exploration("explore-unbegun");
     let requirement = "[[suites.requirements]]\nkind = 'efficiency'\ntext = 'The work is bounded.'\n\
         metric = 'commands_processed'\nis = 'at-most'\nvalue = 9999\nonly = ['varied']\n";
     scratch.write(FILE, [scenarios(), requirement, TABLE].concat());
@@ -153,7 +153,7 @@ fn a_requirement_of_exploration_alone_is_undecided_until_it_begins() {
 
 #[test]
 fn a_wrong_program_can_name_the_exploration_that_must_catch_it() {
-    let scratch = exploring("explore-verify");
+    let scratch = course_with_exploration("explore-verify");
     scratch.write("lessons/01-ids/wrong-late.py", SAVES_LATE);
     let wrong = "[[suites.wrong]]\nname = 'saves late'\nfile = 'wrong-late.py'\nfails = ";
     for (id, code) in [("'short'", 0), ("'varied'", 1)] {
@@ -171,12 +171,12 @@ fn files_with(table: &str) -> Files {
     files
 }
 
-/// The page judges a failed case again in this way after *Show me*, a reload or a grader's link.
+/// The page retests a failed case in this way after *Show me*, a reload or a grader's link.
 #[test]
-fn an_explored_failure_is_judged_again_until_the_program_is_fixed() {
-    let scratch = exploring("explore-retest");
+fn an_explored_failure_fails_its_retest_until_the_program_is_fixed() {
+    let scratch = course_with_exploration("explore-retest");
     let varied = TABLE.replace("[\"pause\", \"latency\"]", "[\"crash\"]");
-    // It stops saving after a longer uptime than any scenario has.
+    // This program stops saving after a longer uptime than any scenario has.
     let forgets = SAVES_LATE.replace("0.002", "99 if self.now > 1.5 else 0");
     for (table, code, row) in [(TABLE, SAVES_LATE, 3), (&*varied, &*forgets, 2)] {
         scratch.write(FILE, [scenarios(), table].concat());
@@ -190,7 +190,7 @@ fn an_explored_failure_is_judged_again_until_the_program_is_fixed() {
             params: run.params.clone(),
             commands: (commands.map(|command| (command.at, command.text.clone()))).collect(),
         };
-        let judge = |code: &str| {
+        let retest_with = |code: &str| {
             let request = RecordingRequest {
                 system: run.system.clone(),
                 protocol: String::new(),
@@ -202,10 +202,10 @@ fn an_explored_failure_is_judged_again_until_the_program_is_fixed() {
             let suite = course.lessons[0].suite("write").unwrap();
             retest(suite, row["name"].as_str().unwrap(), &request, &engine()).unwrap()
         };
-        let again = judge(code).unwrap().failure;
-        assert_eq!(again.at_ms, row["failure"]["at_ms"]);
-        assert_eq!(again.found, row["failure"]["found"]);
-        assert_eq!(judge(SOLUTION), None);
+        let retested = retest_with(code).unwrap().failure;
+        assert_eq!(retested.at_ms, row["failure"]["at_ms"]);
+        assert_eq!(retested.found, row["failure"]["found"]);
+        assert_eq!(retest_with(SOLUTION), None);
     }
 }
 

@@ -40,8 +40,8 @@ fn assert_reply(reply: &Reply, code: i32, parts: &[&str]) {
     assert_contains(&format!("{}{}", reply.out, reply.err), parts);
 }
 
-/// Tries cases side by side, since they spend their time waiting.
-fn each_at_once<T: Sync>(cases: &[T], check: impl Fn(&T) + Sync) {
+/// Checks the cases in parallel, since they spend their time waiting.
+fn for_each_in_parallel<T: Sync>(cases: &[T], check: impl Fn(&T) + Sync) {
     thread::scope(|scope| {
         for case in cases {
             scope.spawn(|| check(case));
@@ -50,6 +50,6 @@ fn each_at_once<T: Sync>(cases: &[T], check: impl Fn(&T) + Sync) {
 }
 
 /// Whether to include the cases that wait out one of Maelstrom's timeouts.
-fn is_full() -> bool {
+fn is_full_sweep() -> bool {
     faultline_testing::seeds(0, 1).count() > 0
 }

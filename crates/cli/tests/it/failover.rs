@@ -26,7 +26,7 @@ fn metrics(run: &str, program: &str, faults: &str) -> Value {
 
 #[test]
 fn a_redundant_design_survives_any_way_of_losing_a_machine() {
-    for (faults, least) in [
+    for (faults, min_ok) in [
         ("1ms crash DB2", 810),
         ("1s crash DB1", 810),
         ("1s pause DB1", 810),
@@ -40,7 +40,7 @@ fn a_redundant_design_survives_any_way_of_losing_a_machine() {
         let found = metrics(DATACENTER, REPLICATED, faults);
         assert_eq!(found["overflowed"], 0, "{faults}");
         assert!(
-            found["requests_ok"].as_u64() >= Some(least),
+            found["requests_ok"].as_u64() >= Some(min_ok),
             "{faults}: {found}"
         );
     }
@@ -64,7 +64,7 @@ fn a_balancer_takes_up_to_100_workers_and_keeps_them_across_a_restart() {
 }
 
 #[test]
-fn a_dead_machine_survives_no_traffic() {
+fn a_design_with_a_dead_machine_has_no_throughput() {
     let search = format!("{DATACENTER} --set rate=10000");
     assert_eq!(
         metrics(&search, FIVE_WORKERS, "1s crash LB1")["max_rate"],
@@ -86,20 +86,20 @@ fn a_healed_link_keeps_no_earlier_loss() {
 #[test]
 fn a_broadcast_does_not_cross_the_only_link_once_it_is_cut() {
     let run = "lab --set workload=broadcast --set cables=line --set lasts=2s";
-    let knows = |faults| {
+    let values_seen = |faults| {
         let found = metrics(run, "../../lessons/33-broadcast/solution.py", faults);
         ["state.n1:seen", "state.n3:seen", "state.n5:seen"]
             .map(|name| found[name].as_f64().unwrap())
     };
-    let [all, ..] = knows("");
-    let [n1, n3, n5] = knows("0s cut n2>n3");
+    let [all, ..] = values_seen("");
+    let [n1, n3, n5] = values_seen("0s cut n2>n3");
     assert_eq!(n1, all);
     assert_eq!(n3, n5);
     assert!(n5 < all);
 }
 
 #[test]
-fn a_fault_finds_its_machine_whatever_order_they_were_bought_in() {
+fn a_fault_hits_the_named_machine_whatever_order_the_program_created_them_in() {
     let found = metrics(DATACENTER, REPLICATED, "1ms crash W1");
     let busy = |name: &str| found[format!("node.{name}.busy_percent")].as_f64().unwrap();
     assert!(busy("W1") < 1.0 && busy("DB2") > 10.0, "{found}");

@@ -32,7 +32,7 @@ fn link(scratch: &Scratch, args: &[&str]) -> String {
     reply.out.lines().last().unwrap().to_owned()
 }
 
-fn changed(link: &str, change: impl FnOnce(&mut Run)) -> String {
+fn modified_link(link: &str, change: impl FnOnce(&mut Run)) -> String {
     let mut run = SavedRun::from_link(link, &|_| None).unwrap().run;
     change(&mut run);
     Address::of_run(&run, false).unwrap().to_string()
@@ -56,21 +56,29 @@ fn check_rows(scratch: &Scratch, options: &str, cases: &[(String, &str, &str)]) 
 fn each_link_is_graded_against_its_goal_and_a_failure_has_its_cause() {
     let scratch = course("goals-links");
     let play = |goal, line| link(&scratch, &["01-leader", goal, line]);
-    let won = play("split", "partition 1");
-    let tuned = play("patience", "--solution");
-    let puzzle = changed(&play("puzzle-one-leader", "--solution"), |run| {
+    let winning_link = play("split", "partition 1");
+    let tuning_link = play("patience", "--solution");
+    let puzzle = modified_link(&play("puzzle-one-leader", "--solution"), |run| {
         run.step.clear()
     });
     let set = |link: &str, name: &str, value: &str| {
-        changed(link, |run| run.params = vec![(name.into(), value.into())])
+        modified_link(link, |run| run.params = vec![(name.into(), value.into())])
     };
-    let add = |at, command: &str| changed(&won, |run| run.place(TimedCommand::new(at, command)));
+    let add = |at, command: &str| {
+        modified_link(&winning_link, |run| {
+            run.place(TimedCommand::new(at, command))
+        })
+    };
     check_rows(
         &scratch,
         "01-leader",
         &[
-            (won.clone(), "passed", ",1,1,split,,,Solved in 1 move.,"),
-            (tuned.clone(), "passed", ",patience,"),
+            (
+                winning_link.clone(),
+                "passed",
+                ",1,1,split,,,Solved in 1 move.,",
+            ),
+            (tuning_link.clone(), "passed", ",patience,"),
             (puzzle.clone(), "passed", ",puzzle-one-leader,"),
             (
                 play("split", "crash 3"),
@@ -79,22 +87,22 @@ fn each_link_is_graded_against_its_goal_and_a_failure_has_its_cause() {
             ),
             (play("split", "wait"), "failed", "no move was made"),
             (
-                changed(&won, |run| run.seed = 9),
+                modified_link(&winning_link, |run| run.seed = 9),
                 "failed",
                 "its seed differs",
             ),
             (
-                changed(&puzzle, |run| run.seed = 9),
+                modified_link(&puzzle, |run| run.seed = 9),
                 "failed",
                 "it names no goal",
             ),
             (
-                set(&won, "nodes", "4"),
+                set(&winning_link, "nodes", "4"),
                 "failed",
                 "its parameter nodes differs",
             ),
             (
-                set(&tuned, "timeout", "600ms"),
+                set(&tuning_link, "timeout", "600ms"),
                 "failed",
                 "not one of the goal's values",
             ),
@@ -115,7 +123,7 @@ fn each_link_is_graded_against_its_goal_and_a_failure_has_its_cause() {
                 "failed",
                 "holds no attempt",
             ),
-            (won[..60].to_owned(), "failed", "unreadable"),
+            (winning_link[..60].to_owned(), "failed", "unreadable"),
         ],
     );
     for option in ["--goal", "--step"] {
@@ -123,8 +131,12 @@ fn each_link_is_graded_against_its_goal_and_a_failure_has_its_cause() {
             &scratch,
             &format!("01-leader {option} split"),
             &[
-                (won.clone(), "passed", ",split,"),
-                (tuned.clone(), "failed", "is for goal patience, not split"),
+                (winning_link.clone(), "passed", ",split,"),
+                (
+                    tuning_link.clone(),
+                    "failed",
+                    "is for goal patience, not split",
+                ),
                 (puzzle.clone(), "failed", "its seed differs"),
             ],
         );
@@ -139,9 +151,9 @@ fn each_link_is_graded_against_its_goal_and_a_failure_has_its_cause() {
 #[test]
 fn only_the_lessons_program_runs_and_its_failure_is_undecided() {
     let scratch = course("goals-python");
-    let won = link(&scratch, &["02-relay", "reorder", "--solution"]);
+    let winning_link = link(&scratch, &["02-relay", "reorder", "--solution"]);
     let add = |command: &str| {
-        changed(&won, |run| {
+        modified_link(&winning_link, |run| {
             run.place(TimedCommand::new(750_000_000, command))
         })
     };
@@ -152,7 +164,7 @@ fn only_the_lessons_program_runs_and_its_failure_is_undecided() {
             (add("explode B"), "undecided", "the lesson's program fails"),
             (add("explode A"), "failed", "does not allow"),
             (
-                changed(&won, |run| run.code = "while True: pass".into()),
+                modified_link(&winning_link, |run| run.code = "while True: pass".into()),
                 "passed",
                 "2 moves",
             ),
@@ -169,14 +181,17 @@ fn only_the_lessons_program_runs_and_its_failure_is_undecided() {
 fn a_students_best_attempt_at_each_goal_counts_once() {
     let scratch = course("goals-students");
     let play = |goal, line| link(&scratch, &["01-leader", goal, line]);
-    let won = play("split", "partition 1");
-    let lost = play("split", "crash 3");
-    let tuned = play("patience", "--solution");
+    let winning_link = play("split", "partition 1");
+    let losing_link = play("split", "crash 3");
+    let tuning_link = play("patience", "--solution");
     scratch.write(
         "in/ann_1_text.html",
-        format!("<p>{lost}</p><p>{won}&nbsp;{tuned}</p>"),
+        format!("<p>{losing_link}</p><p>{winning_link}&nbsp;{tuning_link}</p>"),
     );
-    scratch.write("in/bob_2_9_links.txt", format!("{won}\n{won}"));
+    scratch.write(
+        "in/bob_2_9_links.txt",
+        format!("{winning_link}\n{winning_link}"),
+    );
     crate::gradebook::check_marks(
         &scratch,
         "01-leader in --goal split,patience",
@@ -190,13 +205,23 @@ fn a_students_best_attempt_at_each_goal_counts_once() {
 #[test]
 fn no_link_is_overlooked_and_a_damaged_one_is_marked_by_hand() {
     let scratch = course("goals-prose");
-    let [won, tuned] =
+    let [winning_link, tuning_link] =
         ["split", "patience"].map(|goal| link(&scratch, &["01-leader", goal, "--solution"]));
-    scratch.write("in/ann.txt", format!("Mine are {won} and {tuned}."));
-    scratch.write("in/bob.rtf", format!(r"{{\rtf1 {won}\par {tuned}}}"));
+    scratch.write(
+        "in/ann.txt",
+        format!("Mine are {winning_link} and {tuning_link}."),
+    );
+    scratch.write(
+        "in/bob.rtf",
+        format!(r"{{\rtf1 {winning_link}\par {tuning_link}}}"),
+    );
     scratch.write(
         "in/cat.txt",
-        format!("{won}\n{}\n{}", &tuned[..60], &tuned[60..]),
+        format!(
+            "{winning_link}\n{}\n{}",
+            &tuning_link[..60],
+            &tuning_link[60..]
+        ),
     );
     let args = "01-leader in --goal split,patience";
     crate::gradebook::check_marks(
@@ -213,7 +238,7 @@ fn no_link_is_overlooked_and_a_damaged_one_is_marked_by_hand() {
         notes.contains("ann; bob; cat: each link has a row"),
         "{notes}"
     );
-    scratch.write("twice.txt", format!("{won}\n\n{won}\n"));
+    scratch.write("twice.txt", format!("{winning_link}\n\n{winning_link}\n"));
     let row = [("twice", Some(100.0), "Solved")];
     crate::gradebook::check_marks(&scratch, "01-leader twice.txt --goal split", &row);
 }
@@ -221,8 +246,8 @@ fn no_link_is_overlooked_and_a_damaged_one_is_marked_by_hand() {
 #[test]
 fn a_folder_of_run_files_and_backups_is_reported_in_every_format() {
     let scratch = course("goals-formats");
-    let won = link(&scratch, &["01-leader", "split", "--solution"]);
-    let lost = link(&scratch, &["01-leader", "order", "crash 3"]);
+    let winning_link = link(&scratch, &["01-leader", "split", "--solution"]);
+    let losing_link = link(&scratch, &["01-leader", "order", "crash 3"]);
     let backup = |results: &str| {
         let storage = json!({"faultline.results.v1.01-leader": results});
         json!({"product": "Faultline progress", "version": 2, "lessons": {}, "storage": storage})
@@ -230,13 +255,15 @@ fn a_folder_of_run_files_and_backups_is_reported_in_every_format() {
     };
     scratch.write(
         "in/a.json",
-        scratch.call(&format!("replay {won} --format run")).out,
+        scratch
+            .call(&format!("replay {winning_link} --format run"))
+            .out,
     );
     // A backup's own record of an attempt's result is not trusted.
     scratch.write(
         "in/b.json",
         backup(&format!(
-            "goal split solved 1 {won}\ngoal order solved 1 {lost}\n"
+            "goal split solved 1 {winning_link}\ngoal order solved 1 {losing_link}\n"
         )),
     );
     scratch.write("in/c.json", backup("goal split shown\n"));
@@ -253,7 +280,10 @@ fn a_folder_of_run_files_and_backups_is_reported_in_every_format() {
     assert_eq!(hand_ins[1]["scenarios"][0]["id"], "split");
     let failure = &hand_ins[2]["scenarios"][0]["failure"];
     assert_eq!(failure["schedule"], json!([["1s", "crash 3"]]));
-    assert_eq!(failure["link"], format!("https://example.org/{lost}"));
+    assert_eq!(
+        failure["link"],
+        format!("https://example.org/{losing_link}")
+    );
     assert_eq!(
         hand_ins[3]["error"],
         "unreadable: the backup has no solved goal of 01-leader"
@@ -331,7 +361,7 @@ fn a_worksheet_sets_a_goal_and_the_key_and_the_storyboard_solve_it() {
 #[test]
 fn a_held_message_survives_every_export() {
     let scratch = course("goals-exports");
-    let won = link(&scratch, &["02-relay", "reorder", "--solution"]);
+    let winning_link = link(&scratch, &["02-relay", "reorder", "--solution"]);
     for (format, text) in [
         ("json", "\"hold A.1\""),
         ("run", "\"deliver A.1\""),
@@ -339,7 +369,7 @@ fn a_held_message_survives_every_export() {
         ("shiviz", "number"),
         ("svg", "</svg>"),
     ] {
-        let reply = scratch.call(&format!("replay {won} --format {format}"));
+        let reply = scratch.call(&format!("replay {winning_link} --format {format}"));
         assert_eq!((reply.code, &*reply.err), (0, ""), "{format}");
         assert!(reply.out.contains(text), "{reply:?}");
     }

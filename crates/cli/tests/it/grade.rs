@@ -146,7 +146,7 @@ fn the_search_finds_and_shrinks_what_no_scenario_aims_at() {
 }
 
 #[test]
-fn silence_is_safe_but_not_live() {
+fn a_program_that_never_replies_passes_safety_but_fails_liveness() {
     let scratch = course("grade-silent");
     scratch.write("silent.py", handler("pass"));
     let grade = only_hand_in(&scratch, "silent.py");

@@ -1,4 +1,5 @@
-//! From a platform's export to its gradebook, and the autograder for Gradescope.
+//! Tests grading a learning platform's export into its gradebook, and the autograder for
+//! Gradescope.
 
 use std::io::{Cursor, Write as _};
 
@@ -9,7 +10,7 @@ use zip::{CompressionMethod, ZipWriter};
 use crate::grade::{SOLUTION, STARTER, TESTS, course};
 use crate::scratch::Scratch;
 
-const RIGHT: &[u8] = SOLUTION.as_bytes();
+const SOLUTION_BYTES: &[u8] = SOLUTION.as_bytes();
 
 fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
@@ -21,7 +22,8 @@ fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     zip.finish().unwrap().into_inner()
 }
 
-/// Each row must have its student and points, and a text in its feedback.
+/// Grades with these arguments, and asserts that each row has the expected student, points and
+/// feedback text.
 #[track_caller]
 pub fn check_marks(scratch: &Scratch, args: &str, expected: &[(&str, Option<f64>, &str)]) {
     let grades = scratch.call(&format!("grade {args} --format json")).json();
@@ -147,7 +149,7 @@ fn gradescope_shows_withheld_feedback_with_the_grades() {
 }
 
 /// Gradescope's results, and all of them that a student sees before the grades are published.
-fn seen_early(scratch: &Scratch, program: &str) -> (Value, String) {
+fn results_before_publishing(scratch: &Scratch, program: &str) -> (Value, String) {
     scratch.write("a.py", program);
     let call = "grade 01-ids a.py --seed 7 --format gradescope";
     let results = scratch.call(call).json();
@@ -166,7 +168,7 @@ fn gradescope_shows_at_once_why_a_program_does_not_load() {
         (STARTER.replace("(Node):", "(Node)"), "(line 4)"),
         (format!("import numpy\n{STARTER}"), "numpy"),
     ] {
-        let (_, seen) = seen_early(&scratch, &program);
+        let (_, seen) = results_before_publishing(&scratch, &program);
         for part in ["Your program has an error", "\"failed\"", text] {
             assert!(seen.contains(part), "{part}: {seen}");
         }
@@ -177,28 +179,28 @@ fn gradescope_shows_at_once_why_a_program_does_not_load() {
 #[test]
 fn gradescope_shows_nothing_of_a_later_run_early() {
     let scratch = course("book-no-leak");
-    let (_, of_right) = seen_early(&scratch, SOLUTION);
-    assert!(of_right.contains("\"passed\""), "{of_right}");
+    let (_, solution_output) = results_before_publishing(&scratch, SOLUTION);
+    assert!(solution_output.contains("\"passed\""), "{solution_output}");
     // Only after a restart does a node find something on its disk.
     let spy = STARTER.replace(
         "self.count = 0",
         "self.count = 0\n        assert not self.disk, 'a secret'\n        self.disk['up'] = 1",
     );
-    let (results, of_spy) = seen_early(&scratch, &spy);
+    let (results, spy_output) = results_before_publishing(&scratch, &spy);
     assert!(results.to_string().contains("a secret"), "{results}");
-    assert_eq!(of_spy, of_right);
+    assert_eq!(spy_output, solution_output);
 }
 
 #[test]
 fn a_short_canvas_id_needs_the_whole_name() {
     let scratch = course("book-short-id");
-    let book = "Student;ID;Section;IDs (8)\nPoints Possible;;;10\nLi, Jo A.;2;A;\n";
+    let gradebook = "Student;ID;Section;IDs (8)\nPoints Possible;;;10\nLi, Jo A.;2;A;\n";
     for name in ["ann", "julia", "john"] {
-        let rows = rows_reached(&scratch, book, &format!("{name}_2_10_final.zip"));
+        let rows = rows_changed(&scratch, gradebook, &format!("{name}_2_10_final.zip"));
         assert!(rows.is_empty(), "{name}");
     }
     assert_eq!(
-        rows_reached(&scratch, book, "lijoa_2_10_final.zip"),
+        rows_changed(&scratch, gradebook, "lijoa_2_10_final.zip"),
         ["Li, Jo A."]
     );
 }
@@ -206,11 +208,11 @@ fn a_short_canvas_id_needs_the_whole_name() {
 #[test]
 fn points_that_outlast_an_unreadable_hand_in_get_a_note() {
     let scratch = course("book-stale");
-    let book = "Student,ID,Section,IDs (8)\nPoints Possible,,,10\nAnn,4711,A,7\n";
-    scratch.write("book.csv", book);
+    let gradebook = "Student,ID,Section,IDs (8)\nPoints Possible,,,10\nAnn,4711,A,7\n";
+    scratch.write("book.csv", gradebook);
     scratch.write("in/ann_4711_9000_essay.pdf", b"\xff");
     let reply = scratch.call("grade 01-ids in --gradebook book.csv");
-    assert_eq!(reply.out, book.replace("Ann,4711,A,7\n", ""));
+    assert_eq!(reply.out, gradebook.replace("Ann,4711,A,7\n", ""));
     assert!(reply.err.contains("left as 7"), "{reply:?}");
 }
 
@@ -230,24 +232,24 @@ fn a_canvas_export_fills_in_one_column() {
         ("bob_2_link.html", page.as_bytes()),
         (
             "cat_3_71_work.zip",
-            &zipped(&[("../fay_6_1_ids.py", RIGHT)]),
+            &zipped(&[("../fay_6_1_ids.py", SOLUTION_BYTES)]),
         ),
         ("dan_4_72_ids.py", b"x"),
         ("eve_5_73_essay.pdf", b"\xff"),
         ("gone_9_74_ids.py", b"x"),
     ]);
     scratch.write("in.zip", export);
-    let book = |[a, b, c]: [&str; 3]| {
+    let gradebook = |[a, b, c]: [&str; 3]| {
         format!(
             "\u{feff}Student;ID;SIS Login ID;Section;Quiz (7);IDs (8)\r\n;;;;;Manual Posting\r\n    \
              Points Possible;;;;5,00;10,00\r\n\"Wu, Zoë\";1;007;A;\"4,50\";{a}\r\nBob;2;b;A;;{b}\r\n\
              Cat;3;c;A;N/A;{c}\r\nDan;4;d;A;;EX\r\nEve;5;e;A;;6,00\r\nFay;6;f;A;;"
         )
     };
-    scratch.write("book.csv", book(["", "1,00", ""]));
+    scratch.write("book.csv", gradebook(["", "1,00", ""]));
     let call = "grade 01-ids in.zip --gradebook book.csv --column IDs";
     let whole = scratch.call(&format!("{call} --whole-gradebook")).out;
-    assert_eq!(whole, book(["\"3,33\"", "10", "10"]));
+    assert_eq!(whole, gradebook(["\"3,33\"", "10", "10"]));
     // Canvas would take any other cell, even a blank, to replace a mark entered since the export.
     let reply = scratch.call(&format!("{call} --out new.csv"));
     assert_eq!(
@@ -288,9 +290,9 @@ fn a_canvas_export_fills_in_one_column() {
 fn a_canvas_file_has_no_notes_or_overrides_and_takes_no_student_for_a_group() {
     let scratch = course("book-canvas-names");
     let start = "LastName,FirstName,ID,SIS User ID,SIS Login ID,Integration ID,Section";
-    let mut book = format!("{start},Notes,IDs (8),Quiz (9),Override Score\n");
+    let mut gradebook = format!("{start},Notes,IDs (8),Quiz (9),Override Score\n");
     let mut expected = format!("{start},IDs (8)\nPoints Possible,,,,,,,10\n");
-    book += "Points Possible,,,,,,,,10,5,\n";
+    gradebook += "Points Possible,,,,,,,,10,5,\n";
     for (id, listed, file) in [
         (101, "Tesh–Varo,Ila", "teshvaroila"),
         (102, "Puig·Roca,«Jo»", "puigrocajo"),
@@ -299,10 +301,10 @@ fn a_canvas_file_has_no_notes_or_overrides_and_takes_no_student_for_a_group() {
         (105, "ロー・ハン,🙂", "ローハン"),
     ] {
         scratch.write(&format!("in/{file}_{id}_7_ids.zip/.keep"), "");
-        book += &format!("{listed},{id},s,l,i,A,ill,,4,80\n");
+        gradebook += &format!("{listed},{id},s,l,i,A,ill,,4,80\n");
         expected += &format!("{listed},{id},s,l,i,A,0\n");
     }
-    scratch.write("book.csv", book);
+    scratch.write("book.csv", gradebook);
     let reply = scratch.call("grade 01-ids in --gradebook book.csv --column IDs");
     assert_eq!(reply.out, expected, "{reply:?}");
     assert!(!reply.err.contains("group"), "{reply:?}");
@@ -311,15 +313,20 @@ fn a_canvas_file_has_no_notes_or_overrides_and_takes_no_student_for_a_group() {
 #[test]
 fn a_gradebook_that_a_spreadsheet_changed_is_refused_with_the_cause() {
     let scratch = course("book-resaved");
-    let book = "Student;ID;Section;IDs (8)\nPoints Possible;;;10\nAnn;4101;A;\n";
+    let gradebook = "Student;ID;Section;IDs (8)\nPoints Possible;;;10\nAnn;4101;A;\n";
     let ids = ["4101.0", "4,101", "4.10E+03", "4 101"];
-    let ids = ids.map(|id| (book.replace("4101", id), format!("\"Ann\" is \"{id}\"")));
+    let ids = ids.map(|id| {
+        (
+            gradebook.replace("4101", id),
+            format!("\"Ann\" is \"{id}\""),
+        )
+    });
     let starts = [
         ("\u{feff}sep=;", "line 1 begins with \"sep=\""),
         ("Marks", "line 1 has only \"Marks\""),
         ("\nMarks;;;", "line 2 has only \"Marks\""),
     ];
-    let starts = starts.map(|(start, why)| (format!("{start}\n{book}"), why.to_owned()));
+    let starts = starts.map(|(start, why)| (format!("{start}\n{gradebook}"), why.to_owned()));
     for (text, why) in ids.into_iter().chain(starts) {
         scratch.write("book.csv", text);
         let reply = scratch.call("grade 01-ids right.py --gradebook book.csv");
@@ -377,13 +384,13 @@ fn a_moodle_worksheet_tells_groups_from_participants_in_any_language() {
 }
 
 /// The rows of a gradebook, by their first cells, that an empty hand-in of this name changes.
-fn rows_reached(scratch: &Scratch, book: &str, name: &str) -> Vec<String> {
-    scratch.write("book.csv", book);
+fn rows_changed(scratch: &Scratch, gradebook: &str, name: &str) -> Vec<String> {
+    scratch.write("book.csv", gradebook);
     scratch.write("in.zip", zipped(&[(&format!("{name}/.keep"), b"")]));
     let filled = scratch.call("grade 01-ids in.zip --gradebook book.csv").out;
     let changed = filled
         .lines()
-        .filter(|new| book.lines().all(|old| old != *new));
+        .filter(|new| gradebook.lines().all(|old| old != *new));
     changed
         .map(|row| row.split(';').next().unwrap().to_owned())
         .collect()
@@ -392,7 +399,7 @@ fn rows_reached(scratch: &Scratch, book: &str, name: &str) -> Vec<String> {
 #[test]
 fn points_reach_the_right_row_in_canvas_or_none() {
     let scratch = course("book-canvas-rows");
-    let book = "Student;ID;Section;IDs (8)\nPoints Possible;;;1 000,00\n\
+    let gradebook = "Student;ID;Section;IDs (8)\nPoints Possible;;;1 000,00\n\
                 Wu, Ann;1;A;\nLee, Sam;2027;A;\nSam, Lee;4711;A;\n李, 明;55;A;\n";
     for (name, rows) in [
         ("wuann_1_55_2_ids.zip", &["Wu, Ann"][..]),
@@ -406,14 +413,14 @@ fn points_reach_the_right_row_in_canvas_or_none() {
         ("ann-wu", &["Wu, Ann"]),
         ("Sam Lee", &[]),
     ] {
-        assert_eq!(rows_reached(&scratch, book, name), rows, "{name}");
+        assert_eq!(rows_changed(&scratch, gradebook, name), rows, "{name}");
     }
 }
 
 #[test]
 fn points_reach_the_right_rows_in_moodle_or_none() {
     let scratch = course("book-moodle-rows");
-    let book = "Identifier;Full name;Status;Group;Marker;Grade;Maximum grade;Grade can be changed\n\
+    let gradebook = "Identifier;Full name;Status;Group;Marker;Grade;Maximum grade;Grade can be changed\n\
                 P1;Zoë O’Neil;;R&D;Tom Tutor;;20;Yes\nP2;. Singh;;R&D;;;20;Yes\n\
                 P3;Al Wu;;1/11;;;20;Yes\nP4;Al Wu;;11/1;;;20;Yes\nP5;Bo Li;;B;;;20;No\n\
                 P6;Cy;;Who Leads?;;;20;Yes\nP7;Di;;A* Crew;;;20;Yes\nP8;Ed;;A Crew;;;20;Yes\n\
@@ -435,14 +442,14 @@ fn points_reach_the_right_rows_in_moodle_or_none() {
         ("Bo Li_5", &[]),
     ] {
         let name = format!("{prefix}_assignsubmission_file");
-        assert_eq!(rows_reached(&scratch, book, &name), rows, "{name}");
+        assert_eq!(rows_changed(&scratch, gradebook, &name), rows, "{name}");
     }
 }
 
 #[test]
 fn a_class_is_never_taken_for_one_student() {
     let scratch = course("book-lookalikes");
-    let unread = |student| (student, None, "not a .py program");
+    let unreadable_row = |student| (student, None, "not a .py program");
     let files = ["ann_1_7_a.pdf", "ann_LATE_1_9_a-1.pdf", "bob_2_8_b.pdf"];
     let export = zipped(&files.map(|name| (name, &b"\xff"[..])));
     scratch.write("cs_425_2027_spring.zip", &export);
@@ -451,7 +458,7 @@ fn a_class_is_never_taken_for_one_student() {
         check_marks(
             &scratch,
             &format!("01-ids {path}"),
-            &["ann", "bob"].map(unread),
+            &["ann", "bob"].map(unreadable_row),
         );
     }
     scratch.write("own/all.zip", &export);
@@ -459,8 +466,8 @@ fn a_class_is_never_taken_for_one_student() {
     scratch.write("own/hw_1_2027_bob.txt", "Hello");
     let rows = [
         ("all", None, "several students"),
-        unread("hw_1_2027_ann"),
-        unread("hw_1_2027_bob"),
+        unreadable_row("hw_1_2027_ann"),
+        unreadable_row("hw_1_2027_bob"),
     ];
     check_marks(&scratch, "01-ids own", &rows);
 }
@@ -508,9 +515,9 @@ fn doubtful_points_are_explained_to_the_instructor_and_the_student() {
         "in/Bo_2_assignsubmission_file/a.py",
         r#"raise ValueError('\\",')"#,
     );
-    let book = "Identifier,Full name,Status,Grade,Maximum grade,Feedback comments\n\
+    let gradebook = "Identifier,Full name,Status,Grade,Maximum grade,Feedback comments\n\
                 P1,Al,Submitted - 2 days late,,30,\nP2,Bo,Draft (not submitted),,30,\n";
-    scratch.write("book.csv", book);
+    scratch.write("book.csv", gradebook);
     let call = "grade 01-ids in --gradebook book.csv";
     let reply = scratch.call(call);
     for note in [
@@ -523,7 +530,7 @@ fn doubtful_points_are_explained_to_the_instructor_and_the_student() {
     for text in [",10,30,", "Scenarios passed: 1 of 3.", "&#92;\"\","] {
         assert!(reply.out.contains(text), "{text}: {reply:?}");
     }
-    scratch.write("book.csv", book.replacen("30", "3", 1));
+    scratch.write("book.csv", gradebook.replacen("30", "3", 1));
     assert!(scratch.call(call).err.contains("differs between students"));
 }
 
@@ -554,9 +561,9 @@ fn a_bad_archive_affects_only_its_student() {
     let export = zipped(&[
         (
             "all/deep.zip",
-            &zipped(&[("a.zip", &zipped(&[("a.py", RIGHT)]))]),
+            &zipped(&[("a.zip", &zipped(&[("a.py", SOLUTION_BYTES)]))]),
         ),
-        ("all/fine.py", RIGHT),
+        ("all/fine.py", SOLUTION_BYTES),
         ("all/large.py", &vec![b'#'; 70_000]),
         ("all/linked.zip", &linked.finish().unwrap().into_inner()),
         ("all/many.zip", &zipped(&many)),

@@ -163,7 +163,7 @@ fn the_proposals_program_runs_as_written() {
         let reply = call(options);
         reply.out + &reply.err
     };
-    let calm = run("");
+    let fault_free = run("");
     for line in [
         "W1 received \"alexandra\"",
         "DB1 updated \"alexandra\"",
@@ -171,9 +171,12 @@ fn the_proposals_program_runs_as_written() {
         "Simulation complete, runtime",
         "city=",
     ] {
-        assert!(calm.contains(line), "{line} is missing from {calm}");
+        assert!(
+            fault_free.contains(line),
+            "{line} is missing from {fault_free}"
+        );
     }
-    assert!(!calm.contains("Maximum throughput"), "{calm}");
+    assert!(!fault_free.contains("Maximum throughput"), "{fault_free}");
     assert!(run("--set rate=60").contains("W1's queue overflowed"));
 
     let json = call("--set rate=max --format json").json();

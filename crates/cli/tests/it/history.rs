@@ -86,8 +86,8 @@ fn a_verdict_is_given_as_text_or_json() {
 }
 
 #[test]
-fn a_history_recorded_by_a_run_is_judged() {
-    let judge = |name: &str, set: &[&str], expected| {
+fn a_history_recorded_by_a_run_is_checked() {
+    let check_run = |name: &str, set: &[&str], expected| {
         let args = ["run", "quorum", "--format", "history"];
         let recorded = file(name, stdout(&[&args[..], set].concat()));
         check(&["history", &recorded, "--model", "register"], expected);
@@ -96,18 +96,24 @@ fn a_history_recorded_by_a_run_is_judged() {
         "raft.jsonl",
         stdout(&["run", "raft", "--format", "history"]),
     );
-    let judged = Expect::Text(&["Linearizable: "]);
-    check(&["history", &texts, "--model", "kv"], judged);
-    let calm = ["--set", "scenario=workload"];
-    judge("calm.jsonl", &calm, Expect::Text(&["Linearizable: "]));
-    let unlucky = ["--set", "scenario=stale", "--set", "r=1", "--set", "w=1"];
+    let linearizable = Expect::Text(&["Linearizable: "]);
+    check(&["history", &texts, "--model", "kv"], linearizable);
+    let fault_free = ["--set", "scenario=workload"];
+    check_run("calm.jsonl", &fault_free, Expect::Text(&["Linearizable: "]));
+    let stale_settings = ["--set", "scenario=stale", "--set", "r=1", "--set", "w=1"];
     let expected = Expect::Failed(&["Not linearizable: client 0's read of key \"my_key\""]);
-    judge("unlucky.jsonl", &unlucky, expected);
+    check_run("unlucky.jsonl", &stale_settings, expected);
     // The run's own verdict is the same.
-    let args = [&["run", "quorum", "--format", "json"], &unlucky[..]].concat();
+    let args = [&["run", "quorum", "--format", "json"], &stale_settings[..]].concat();
     let run: Value = serde_json::from_str(&stdout(&args)).expect("JSON");
     assert_eq!(run["linearizable"], json!(false));
-    let recorded = stdout(&[&["run", "quorum", "--format", "history"], &unlucky[..]].concat());
+    let recorded = stdout(
+        &[
+            &["run", "quorum", "--format", "history"],
+            &stale_settings[..],
+        ]
+        .concat(),
+    );
     let end = format!("\"end\":{}}}", run["breaks_at"]);
     assert!(recorded.contains(&end), "{end}");
     let run: Value = serde_json::from_str(&stdout(&["run", "bully", "--format", "json"])).unwrap();
@@ -200,7 +206,8 @@ fn a_history_from_jepsen_needs_no_options() {
 
 #[test]
 fn a_budget_that_is_too_small_is_reported() {
-    // Any of these may have taken effect, at any time, but none wrote the value of the last read.
+    // Any of these operations may have taken effect, at any time, but none wrote the value of the
+    // last read.
     let pairs = (0..64).map(|pair| json!([pair / 8, pair % 8]));
     let mut lines: Vec<String> = pairs
         .map(|pair| line(1, "cas", pair, Value::Null, 2, None))
@@ -322,10 +329,10 @@ fn an_invalid_history_is_refused_with_its_line() {
 /// Histories of transactions, one per line, from each transaction's state and operations.
 fn transactions(histories: &[&[(&str, Value)]]) -> String {
     let histories = histories.iter().map(|history| {
-        let txns = history.iter().enumerate().map(|(place, (state, ops))| {
-            let start = 2 * place;
-            let end = (*state != "unknown").then_some(2 * place + 1);
-            let txn = format!("T{}", place + 1);
+        let txns = history.iter().enumerate().map(|(index, (state, ops))| {
+            let start = 2 * index;
+            let end = (*state != "unknown").then_some(2 * index + 1);
+            let txn = format!("T{}", index + 1);
             json!({ "txn": txn, "state": state, "start": start, "end": end, "ops": ops })
         });
         let line = json!({ "txns": txns.collect::<Vec<_>>() });
@@ -335,7 +342,7 @@ fn transactions(histories: &[&[(&str, Value)]]) -> String {
 }
 
 #[test]
-fn transactions_are_judged_by_four_levels() {
+fn transactions_are_checked_against_four_isolation_levels() {
     let file = file(
         "transactions.jsonl",
         transactions(&[
@@ -478,8 +485,8 @@ fn invalid_transactions_are_refused_with_their_line() {
 }
 
 #[test]
-fn transactions_of_a_run_are_judged() {
-    let judge = |set: &[&str]| {
+fn transactions_of_a_run_are_checked() {
+    let check_run = |set: &[&str]| {
         let args = ["run", "transactions", "--format", "history"];
         let recorded = file("recorded.jsonl", stdout(&[&args[..], set].concat()));
         let text = stdout(&[
@@ -492,8 +499,8 @@ fn transactions_of_a_run_are_judged() {
         ]);
         serde_json::from_str::<Value>(&text).expect("a line of JSON")
     };
-    assert_eq!(judge(&[])["strict"], json!(true));
-    let broken = judge(&["--set", "without=locks", "--set", "every=100ms"]);
+    assert_eq!(check_run(&[])["strict"], json!(true));
+    let broken = check_run(&["--set", "without=locks", "--set", "every=100ms"]);
     assert_eq!(broken["serialisable"], json!(false), "{broken}");
 }
 
@@ -504,7 +511,7 @@ fn a_script_can_fail_on_operations_that_never_succeed() {
     let read = "1 :invoke :read nil\n1 :ok :read nil\n";
     let stale = "1 :invoke :read nil\n1 :ok :read 1\n";
     let committed = "1 :invoke :txn [[:r 1 nil]]\n1 :ok :txn [[:r 1 nil]]\n";
-    for (events, never, codes, says) in [
+    for (events, never_succeeded, codes, expected_text) in [
         (
             &[failed][..],
             &["write"][..],
@@ -542,11 +549,11 @@ fn a_script_can_fail_on_operations_that_never_succeed() {
         let found = [call(&[]), call(&["--require-success"])].map(|output| output.status.code());
         assert_eq!(found, codes.map(Some), "{events:?}");
         let text = stdout(&["history", &file]);
-        assert!(text.contains(says), "{text}");
+        assert!(text.contains(expected_text), "{text}");
         let report: Value = serde_json::from_slice(&call(&["--format=json"]).stdout).unwrap();
         let is_vacuous = events == [failed] || events == [aborted];
         assert_eq!(report["nothing_succeeded"], is_vacuous);
         assert_eq!(text.contains("--require-success"), is_vacuous, "{text}");
-        assert_eq!(report["never_succeeded"], json!(never));
+        assert_eq!(report["never_succeeded"], json!(never_succeeded));
     }
 }

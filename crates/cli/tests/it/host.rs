@@ -1,11 +1,12 @@
-//! `lab` and `maelstrom` share one host, and each keeps its own runs and verdicts.
+//! The systems `lab` and `maelstrom` share the code that hosts a program. Tests that each still
+//! gives its own runs and verdicts.
 
 use serde_json::Value;
 
 use crate::common::{Expect, check, faultline, json_of};
 
-/// Recorded while the two systems were separate code. Links depend on the fingerprints, and
-/// scripts on the metrics.
+/// Fingerprints and metrics recorded when the two systems had separate code. They must not change,
+/// because links depend on the fingerprints, and scripts on the metrics.
 const PINNED: &str = include_str!("../lab/verdicts.jsonl");
 
 fn path(file: &str) -> String {

@@ -1,4 +1,5 @@
-//! An incident of one's own, from the template to a graded link.
+//! Tests an incident created with `faultline new --incident`, from the template through to a graded
+//! link.
 
 use crate::scratch::Scratch;
 

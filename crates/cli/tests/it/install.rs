@@ -29,9 +29,9 @@ struct Installed(Scratch);
 
 impl Installed {
     fn new(name: &str) -> Self {
-        let here = Scratch::new(name);
-        here.write("script", CARGO);
-        here.write("calls", "");
+        let scratch = Scratch::new(name);
+        scratch.write("script", CARGO);
+        scratch.write("calls", "");
         // A shell installs the executables. If this process wrote them, another test's child could
         // inherit the open file, and running it would fail with "text file busy".
         let script = r#"mkdir bin && install script bin/cargo && (ln "$0" bin || cp "$0" bin)"#;
@@ -39,13 +39,13 @@ impl Installed {
         shell.args(["-c", script, env!("CARGO_BIN_EXE_faultline")]);
         assert!(
             shell
-                .current_dir(&here.0)
+                .current_dir(&scratch.0)
                 .output()
                 .unwrap()
                 .status
                 .success()
         );
-        Self(here)
+        Self(scratch)
     }
 
     fn path(&self, name: &str) -> std::path::PathBuf {
@@ -94,61 +94,66 @@ fn wait_for(output: &mut impl BufRead, text: &str) -> String {
 
 #[test]
 fn a_failed_build_is_resumed_and_a_finished_one_is_kept() {
-    let here = Installed::new("install-once");
-    here.0.write("cache/faultline/pages/work/older/target", "");
-    here.0.write("fail", "");
-    here.expect(SITE, 1, "the disk is full");
-    assert!(!here.path("cache/faultline/pages/work/older").exists());
-    fs::remove_file(here.path("fail")).unwrap();
-    here.expect(SITE, 0, "Built the page");
-    assert!(here.path("public/read/01-nodes/index.html").is_file());
-    assert!(!here.path("cache/faultline/pages/work").exists());
-    here.expect(SITE, 0, "built without npm");
-    assert_eq!(here.0.read("calls"), "cold\nwarm\n");
+    let installed = Installed::new("install-once");
+    installed
+        .0
+        .write("cache/faultline/pages/work/older/target", "");
+    installed.0.write("fail", "");
+    installed.expect(SITE, 1, "the disk is full");
+    assert!(!installed.path("cache/faultline/pages/work/older").exists());
+    fs::remove_file(installed.path("fail")).unwrap();
+    installed.expect(SITE, 0, "Built the page");
+    assert!(installed.path("public/read/01-nodes/index.html").is_file());
+    assert!(!installed.path("cache/faultline/pages/work").exists());
+    installed.expect(SITE, 0, "built without npm");
+    assert_eq!(installed.0.read("calls"), "cold\nwarm\n");
 
-    fs::hard_link(here.path("bin/cargo"), here.path("bin/npm")).unwrap();
-    let output = here.command(SITE).env("CARGO_TARGET_DIR", "kept").output();
-    assert!(output.unwrap().status.success() && here.path("kept").is_dir());
-    fs::remove_file(here.path("bin/cargo")).unwrap();
-    here.expect(SITE, 0, "");
-    assert_eq!(here.0.read("calls"), "cold\nwarm\ncold\n");
+    fs::hard_link(installed.path("bin/cargo"), installed.path("bin/npm")).unwrap();
+    let output = installed
+        .command(SITE)
+        .env("CARGO_TARGET_DIR", "kept")
+        .output();
+    assert!(output.unwrap().status.success() && installed.path("kept").is_dir());
+    fs::remove_file(installed.path("bin/cargo")).unwrap();
+    installed.expect(SITE, 0, "");
+    assert_eq!(installed.0.read("calls"), "cold\nwarm\ncold\n");
 }
 
 #[test]
 fn a_failed_rebuild_leaves_the_earlier_page_in_use() {
-    let here = Installed::new("install-rebuild");
-    here.expect(SITE, 0, "Built the page");
-    fs::hard_link(here.path("bin/cargo"), here.path("bin/npm")).unwrap();
-    here.0.write("fail", "");
-    here.expect(SITE, 0, "using the page that was built without npm");
+    let installed = Installed::new("install-rebuild");
+    installed.expect(SITE, 0, "Built the page");
+    fs::hard_link(installed.path("bin/cargo"), installed.path("bin/npm")).unwrap();
+    installed.0.write("fail", "");
+    installed.expect(SITE, 0, "using the page that was built without npm");
 }
 
 #[test]
 fn mistakes_are_reported_before_anything_is_built() {
-    let here = Installed::new("install-mistakes");
+    let installed = Installed::new("install-mistakes");
     let busy = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = busy.local_addr().unwrap().port();
-    here.expect(&format!("serve --port {port}"), 1, "cannot listen");
-    here.expect("serve --only unknown", 2, "--only");
-    here.expect("serve --lessons missing", 2, "not a folder");
-    here.expect("site --only 01-nodes --out calls", 1, "not a folder");
-    here.0.write("public/index.html", "Mine");
-    here.expect(SITE, 1, "not written by Faultline");
-    here.0.write("course/course.toml", "title = 'Empty'");
-    here.expect("site --lessons course --out new", 1, "no lessons");
-    here.0.write("course/course.toml", "title =");
-    here.expect("site --lessons course --out new", 1, "course.toml");
-    fs::remove_file(here.path("bin/cargo")).unwrap();
-    here.expect("serve", 1, "no cargo on PATH");
-    assert!(!here.path("cache").exists());
+    installed.expect(&format!("serve --port {port}"), 1, "cannot listen");
+    installed.expect("serve --only unknown", 2, "--only");
+    installed.expect("serve --lessons missing", 2, "not a folder");
+    installed.expect("site --only 01-nodes --out calls", 1, "not a folder");
+    installed.0.write("public/index.html", "Mine");
+    installed.expect(SITE, 1, "not written by Faultline");
+    installed.0.write("course/course.toml", "title = 'Empty'");
+    installed.expect("site --lessons course --out new", 1, "no lessons");
+    installed.0.write("course/course.toml", "title =");
+    installed.expect("site --lessons course --out new", 1, "course.toml");
+    fs::remove_file(installed.path("bin/cargo")).unwrap();
+    installed.expect("serve", 1, "no cargo on PATH");
+    assert!(!installed.path("cache").exists());
 }
 
 #[test]
 fn the_address_shows_progress_while_a_second_command_waits() {
-    let here = Installed::new("install-serve");
-    here.0.write("hold", "");
+    let installed = Installed::new("install-serve");
+    installed.0.write("hold", "");
     let start = |args| {
-        let mut running = Running(here.command(args).spawn().unwrap());
+        let mut running = Running(installed.command(args).spawn().unwrap());
         let messages = BufReader::new(running.0.stderr.take().unwrap());
         (running, messages)
     };
@@ -162,10 +167,10 @@ fn the_address_shows_progress_while_a_second_command_waits() {
     };
     wait_for(&mut messages, "Compiling the page");
     assert!(get("/news").contains("Building the page"));
-    let (mut second, mut its_messages) = start(SITE);
-    wait_for(&mut its_messages, "Waiting for another");
+    let (mut second, mut second_messages) = start(SITE);
+    wait_for(&mut second_messages, "Waiting for another");
 
-    fs::remove_file(here.path("hold")).unwrap();
+    fs::remove_file(installed.path("hold")).unwrap();
     wait_for(&mut messages, "up to date");
     assert!(get("/preview/course/titles.json").contains("01-nodes"));
     let lab = get("/");
@@ -173,39 +178,39 @@ fn the_address_shows_progress_while_a_second_command_waits() {
     assert_eq!(get("/"), lab, "an open lab must not reload");
     assert!(get("/").contains("preview/app.js"));
     assert!(second.0.wait().unwrap().success());
-    assert_eq!(here.0.read("pages"), "local\nsmall\n");
+    assert_eq!(installed.0.read("pages"), "local\nsmall\n");
 }
 
 #[test]
 fn a_page_is_built_once_and_a_published_one_serves_for_previews_too() {
     for (name, first, built) in [("local", None, "local\n"), ("small", Some(SITE), "small\n")] {
-        let here = Installed::new(&format!("install-{name}"));
-        first.inspect(|site| here.expect(site, 0, "Built the page"));
+        let installed = Installed::new(&format!("install-{name}"));
+        first.inspect(|site| installed.expect(site, 0, "Built the page"));
         for _ in 0..2 {
-            let mut serve = here.command("serve --only 01-nodes --port 0");
+            let mut serve = installed.command("serve --only 01-nodes --port 0");
             let mut server = Running(serve.spawn().unwrap());
             wait_for(
                 &mut BufReader::new(server.0.stderr.take().unwrap()),
                 "up to date",
             );
         }
-        assert_eq!(here.0.read("pages"), built);
+        assert_eq!(installed.0.read("pages"), built);
     }
 }
 
 #[test]
 fn a_command_that_has_waited_uses_the_page_that_the_other_built() {
-    let here = Installed::new("install-wait");
-    here.0.write("hold", "");
+    let installed = Installed::new("install-wait");
+    installed.0.write("hold", "");
     let start = |args, message| {
-        let mut running = Running(here.command(args).spawn().unwrap());
+        let mut running = Running(installed.command(args).spawn().unwrap());
         let mut messages = BufReader::new(running.0.stderr.take().unwrap());
         wait_for(&mut messages, message);
         (running, messages)
     };
     let _first = start(SITE, "Compiling the page");
     let (_second, mut messages) = start("serve --only 01-nodes --port 0", "Waiting for another");
-    fs::remove_file(here.path("hold")).unwrap();
+    fs::remove_file(installed.path("hold")).unwrap();
     wait_for(&mut messages, "up to date");
-    assert_eq!(here.0.read("calls"), "cold\n");
+    assert_eq!(installed.0.read("calls"), "cold\n");
 }

@@ -71,7 +71,7 @@ fn a_worker_ends_when_grade_is_killed() {
         .args(["grade", "01-ids", "slow.py"])
         .current_dir(&scratch.0);
     let mut grade = command.stdout(Stdio::null()).spawn().unwrap();
-    // It starts its other threads once it has read its job.
+    // A worker starts its other threads once it has read its job.
     let is_worker =
         |id: &u32| status(*id).is_some_and(|(parent, threads)| parent == grade.id() && threads > 1);
     let worker = eventually("no worker starts", || {

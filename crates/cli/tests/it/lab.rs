@@ -132,11 +132,14 @@ fn faults_after_the_final_reads_do_not_excuse_them() {
         ("36-counter/starter.py", "g-counter"),
     ] {
         let set = format!("workload={workload} nodes=2 lasts=2s");
-        let calm = run(program, &set, "");
+        let fault_free = run(program, &set, "");
         let crashed = run(program, &set, "10s crash n1; 10s crash n2");
         assert_eq!(crashed["metrics"]["passed"], 0, "{crashed}");
-        assert_eq!(crashed["metrics"]["reason"], calm["metrics"]["reason"]);
-        assert_eq!(crashed["properties"], calm["properties"]);
+        assert_eq!(
+            crashed["metrics"]["reason"],
+            fault_free["metrics"]["reason"]
+        );
+        assert_eq!(crashed["properties"], fault_free["properties"]);
     }
 }
 
@@ -144,7 +147,7 @@ fn faults_after_the_final_reads_do_not_excuse_them() {
 fn the_picture_tells_a_pause_from_a_crash() {
     let scratch = crate::scratch::Scratch::new("lab-outages");
     scratch.write("idle.py", "def on_message(node, message): pass");
-    for (fault, shown, absent) in [
+    for (fault, present, absent) in [
         ("pause n1", "n1 paused", "n1 down"),
         ("crash n1", "n1 down", "paused"),
     ] {
@@ -160,7 +163,7 @@ fn the_picture_tells_a_pause_from_a_crash() {
         ];
         let picture = crate::scratch::call(&scratch.0, &args, b"").out;
         assert!(
-            picture.contains(shown) && !picture.contains(absent),
+            picture.contains(present) && !picture.contains(absent),
             "{picture}"
         );
     }

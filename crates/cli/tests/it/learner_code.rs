@@ -31,7 +31,7 @@ fn fnv_1a(text: &str) -> u32 {
 }
 
 #[test]
-fn a_hash_is_judged() {
+fn a_programs_hash_places_the_keys_and_is_measured() {
     let file = program("judged.star", FNV);
     let run = |strategy: &str| {
         let set = format!("strategy={strategy}");
@@ -63,29 +63,30 @@ fn a_hash_is_judged() {
 fn a_run_with_a_program_replays_from_its_link() {
     let file = program("linked.star", FNV);
     let args = ["run", "sharding", "--code", &file, "--at", "2s", "add"];
-    let here = json_of(&[&args[..], &["--format", "json"]].concat());
+    let original = json_of(&[&args[..], &["--format", "json"]].concat());
     let link = faultline(&[&args[..], &["--link"]].concat());
     let link = String::from_utf8(link.stdout).unwrap();
-    let there = json_of(&["replay", link.trim()]);
-    assert_eq!(here["fingerprint"], there["fingerprint"]);
-    assert_eq!(here["metrics"], there["metrics"]);
+    let replayed = json_of(&["replay", link.trim()]);
+    assert_eq!(original["fingerprint"], replayed["fingerprint"]);
+    assert_eq!(original["metrics"], replayed["metrics"]);
 }
 
 #[test]
-fn a_policy_has_the_metrics_of_the_others() {
+fn a_custom_policy_has_the_same_metrics_as_a_built_in_one() {
     let file = program(
         "least.star",
         "def pick(request, workers):\n    return min(workers, key=lambda one: one.active)\n",
     );
-    let run = |more: &[&str]| json_of(&[&["run", "service", "--format", "json"], more].concat());
-    let own = run(&["--set", "policy=custom", "--code", &file]);
+    let run =
+        |options: &[&str]| json_of(&[&["run", "service", "--format", "json"], options].concat());
+    let custom = run(&["--set", "policy=custom", "--code", &file]);
     let other = run(&["--set", "policy=least-connections"]);
     let names = |value: &Value| {
         let metrics = value["metrics"].as_object().unwrap();
         metrics.keys().cloned().collect::<Vec<_>>()
     };
-    assert_eq!(names(&own), names(&other));
-    assert_eq!(own["metrics"]["timeouts"], json!(0));
+    assert_eq!(names(&custom), names(&other));
+    assert_eq!(custom["metrics"]["timeouts"], json!(0));
     // Each seed has a recording of its own.
     let seeds = run(&["--set", "policy=custom", "--code", &file, "--seeds", "1..3"]);
     assert!(seeds.to_string().contains("latency_ms_p95"), "{seeds}");
@@ -148,7 +149,7 @@ fn check_selects_the_program_too() {
 #[test]
 fn the_time_limit_names_the_program_and_what_to_do() {
     let file = program("timed.py", "def hash(key):\n    return sum(range(1000))\n");
-    for (limit, args, says) in [
+    for (limit, args, expected_text) in [
         (
             "0s",
             &["crdts"][..],
@@ -167,7 +168,7 @@ fn the_time_limit_names_the_program_and_what_to_do() {
         let error_text = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(2), "{error_text}");
         assert!(
-            error_text.starts_with(says) && error_text.contains("FAULTLINE_TIME_LIMIT"),
+            error_text.starts_with(expected_text) && error_text.contains("FAULTLINE_TIME_LIMIT"),
             "{error_text}"
         );
     }
@@ -175,11 +176,11 @@ fn the_time_limit_names_the_program_and_what_to_do() {
 
 #[test]
 fn a_programs_error_is_reported_with_its_position() {
-    let refused = |name: &str, text: &str, says: &str| {
+    let refused = |name: &str, text: &str, expected_text: &str| {
         let file = program(name, text);
         check(
             &["run", "sharding", "--code", &file],
-            Expect::Refused(&[name, says]),
+            Expect::Refused(&[name, expected_text]),
         );
     };
     refused(
@@ -222,7 +223,7 @@ fn a_programs_error_is_reported_with_its_position() {
 
 #[test]
 fn an_endless_program_ends_at_a_counted_limit() {
-    for (name, text, says) in [
+    for (name, text, expected_text) in [
         (
             "loop.star",
             "def hash(key):\n    for i in range(1000000000000):\n        pass\n",
@@ -243,7 +244,7 @@ fn an_endless_program_ends_at_a_counted_limit() {
         let file = program(name, text);
         check(
             &["run", "sharding", "--code", &file],
-            Expect::Refused(&[&format!("{name}{says}")]),
+            Expect::Refused(&[&format!("{name}{expected_text}")]),
         );
     }
 }
@@ -288,12 +289,12 @@ fn an_error_in_a_helper_comes_with_a_traceback_of_the_programs_own_lines() {
 
 #[test]
 fn one_operation_that_cannot_be_interrupted_ends_the_command() {
-    let refused = |name: &str, line: &str, says: &str| {
+    let refused = |name: &str, line: &str, expected_text: &str| {
         let text = format!("import re\ntry:\n    {line}\nexcept BaseException:\n    pass\n{FNV}");
         let file = program(name, &text);
         check(
             &["run", "sharding", "--code", &file],
-            Expect::Refused(&[says]),
+            Expect::Refused(&[expected_text]),
         );
     };
     refused(
@@ -301,7 +302,7 @@ fn one_operation_that_cannot_be_interrupted_ends_the_command() {
         "bytearray(2_000_000_000)",
         "wide.py:3:1: this exceeds the memory limit",
     );
-    // It takes the whole time limit, so only a full sweep tries it.
+    // This case takes the whole time limit, so only a full sweep tries it.
     if faultline_testing::seeds(0, 1).count() > 0 {
         refused(
             "slow.py",

@@ -50,18 +50,18 @@ fn the_guides_server_recovers_only_if_it_skips_abandoned_requests() {
         let report = run("guide", example(), options).json();
         report["metrics"]["answered"].as_u64().unwrap()
     };
-    let calm = answered(&[]);
-    assert_eq!(answered(&[]), calm);
-    assert_ne!(answered(&["--seed=7"]), calm);
+    let fault_free = answered(&[]);
+    assert_eq!(answered(&[]), fault_free);
+    assert_ne!(answered(&["--seed=7"]), fault_free);
     let mut options = vec!["--at", "5s", "pause S", "--at", "8s", "resume S"];
-    assert!(answered(&options) < calm / 5);
+    assert!(answered(&options) < fault_free / 5);
     options.push("--set=skip=true");
-    assert_eq!(answered(&options), calm);
+    assert_eq!(answered(&options), fault_free);
 }
 
 #[test]
 fn a_bad_argument_is_named() {
-    for (old, new, words) in [
+    for (old, new, expected_text) in [
         ("rate=120", "rate=0", "rate must be a number above 0"),
         ("limit=400", "limit=-1", "limit must be an integer"),
         ("self.done,", "None,", "done must be a function"),
@@ -71,6 +71,9 @@ fn a_bad_argument_is_named() {
         ("poisson(40)", "binomial(9, 2)", "share must be from 0 to 1"),
     ] {
         let reply = run("errors", &example().replace(old, new), &[]);
-        assert!(reply.code != 0 && reply.err.contains(words), "{reply:?}");
+        assert!(
+            reply.code != 0 && reply.err.contains(expected_text),
+            "{reply:?}"
+        );
     }
 }

@@ -28,7 +28,7 @@ fn expect(outcome: &str, file: &str, edits: &[(&str, &str)], set: &str) {
 
 /// Like [`expect`], with more arguments.
 #[track_caller]
-fn expect_with(outcome: &str, file: &str, edits: &[(&str, &str)], set: &str, more: &[&str]) {
+fn expect_with(outcome: &str, file: &str, edits: &[(&str, &str)], set: &str, extra_args: &[&str]) {
     static RUNS: AtomicU32 = AtomicU32::new(0);
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut program = std::fs::read_to_string(root.join(file)).unwrap();
@@ -44,7 +44,7 @@ fn expect_with(outcome: &str, file: &str, edits: &[(&str, &str)], set: &str, mor
     args.push(path.to_str().unwrap());
     let set = format!("lasts=2s rate=30 concurrency=2 {set}");
     args.extend(set.split(' ').flat_map(|pair| ["--set", pair]));
-    args.extend(more);
+    args.extend(extra_args);
     let metrics = json_of(&args)["metrics"].take();
     std::fs::remove_file(path).unwrap();
     assert_eq!(metrics["passed"] == 1, outcome == "passed", "{metrics}");
@@ -85,11 +85,11 @@ fn the_order_of_a_dictionary_does_not_change_a_key() {
 
 #[test]
 fn an_echo_must_match_and_a_broadcast_must_spread() {
-    let shouts = ("msg.echo", "msg.echo.upper()");
+    let uppercases = ("msg.echo", "msg.echo.upper()");
     expect(
         "Wrong echo",
         "lessons/31-echo/solution.py",
-        &[shouts],
+        &[uppercases],
         "workload=echo",
     );
     expect(
@@ -136,8 +136,13 @@ fn a_counter_with_decrements_must_keep_them() {
     let high = ("value=sum", "value=1000 + sum");
     expect("Impossible total", PN_COUNTER, &[high], set);
     // An addition whose outcome is unknown may count.
-    let unsure = "self.reply(msg, \"error\", code=13) if msg.delta % 2 else self.reply(msg)";
-    expect("passed", PN_COUNTER, &[("self.reply(msg)", unsure)], set);
+    let indeterminate = "self.reply(msg, \"error\", code=13) if msg.delta % 2 else self.reply(msg)";
+    expect(
+        "passed",
+        PN_COUNTER,
+        &[("self.reply(msg)", indeterminate)],
+        set,
+    );
 }
 
 #[test]
@@ -160,7 +165,7 @@ fn each_anomaly_of_a_log_is_named() {
         ),
     ] {
         // Reversed offsets also contradict the polls, unless those return nothing.
-        let silent = (
+        let empty_polls = (
             "msgs=msgs",
             if new == "-len(log)" {
                 "msgs={}"
@@ -168,7 +173,7 @@ fn each_anomaly_of_a_log_is_named() {
                 "msgs=msgs"
             },
         );
-        expect(anomaly, LOG, &[(old, new), silent], set);
+        expect(anomaly, LOG, &[(old, new), empty_polls], set);
     }
     let from_one = [
         ("len(log) - 1", "len(log)"),
@@ -230,29 +235,45 @@ fn a_request_after_the_end_of_the_workload_counts() {
 
 #[test]
 fn each_consistency_model_allows_less_than_the_one_before() {
-    let at = |model| format!("workload=txn-rw-register latency=50ms lasts=4s consistency={model}");
+    let with_model =
+        |model| format!("workload=txn-rw-register latency=50ms lasts=4s consistency={model}");
     let eager = "lessons/50-transactions/eager.py";
-    expect("passed", eager, &[], &at("read-uncommitted"));
-    expect("Intermediate read", eager, &[], &at("read-committed"));
-    expect("passed", AVAILABLE, &[], &at("read-committed"));
-    let one_key = at("snapshot-isolation keys=1");
+    expect("passed", eager, &[], &with_model("read-uncommitted"));
+    expect(
+        "Intermediate read",
+        eager,
+        &[],
+        &with_model("read-committed"),
+    );
+    expect("passed", AVAILABLE, &[], &with_model("read-committed"));
+    let one_key = with_model("snapshot-isolation keys=1");
     expect("Lost update", AVAILABLE, &[], &one_key);
     let stale = ("self.call(\"lin-kv\"", "self.call(\"seq-kv\"");
-    expect("passed", SERIALIZABLE, &[stale], &at("serializable"));
+    expect(
+        "passed",
+        SERIALIZABLE,
+        &[stale],
+        &with_model("serializable"),
+    );
     expect(
         "Serializable, but not",
         SERIALIZABLE,
         &[stale],
-        &at("strict-serializable"),
+        &with_model("strict-serializable"),
     );
-    expect("passed", SERIALIZABLE, &[], &at("strict-serializable"));
+    expect(
+        "passed",
+        SERIALIZABLE,
+        &[],
+        &with_model("strict-serializable"),
+    );
 }
 
 #[test]
 fn lists_show_dirty_writes_and_lost_appends() {
     let set = "workload=txn-list-append";
     expect("passed", SERIALIZABLE, &[LISTS], set);
-    let blind = [
+    let blind_write = [
         LISTS,
         (
             "\"cas\", create_if_not_exists=True, **swap",
@@ -260,7 +281,7 @@ fn lists_show_dirty_writes_and_lost_appends() {
         ),
         ("cas_ok", "write_ok"),
     ];
-    expect("Dirty write", SERIALIZABLE, &blind, set);
+    expect("Dirty write", SERIALIZABLE, &blind_write, set);
     let weakest = "workload=txn-list-append consistency=read-uncommitted";
     let interleaved = "crates/cli/tests/lab/interleaved.py";
     expect(
@@ -288,17 +309,22 @@ fn total_availability_allows_no_failed_request() {
     let set = "workload=txn-rw-register consistency=read-committed trouble=partition";
     let total = format!("{set} availability=total");
     expect("passed", AVAILABLE, &[], &total);
-    let picky = (
+    let rejects_four_ops = (
         "        results = []",
         "        if len(msg.txn) == 4:\n            return self.reply(msg, \"error\", code=30)\n        results = []",
     );
-    expect("passed", AVAILABLE, &[picky], set);
-    expect("Unavailable", AVAILABLE, &[picky], &total);
+    expect("passed", AVAILABLE, &[rejects_four_ops], set);
+    expect("Unavailable", AVAILABLE, &[rejects_four_ops], &total);
     // Only the final read has more than four operations, and it may fail because Maelstrom has no
     // such read.
-    let brief = picky.1.replace("== 4", "> 4");
+    let rejects_over_four_ops = rejects_four_ops.1.replace("== 4", "> 4");
     let many_keys = format!("{total} keys=5");
-    expect("passed", AVAILABLE, &[(picky.0, &brief)], &many_keys);
+    expect(
+        "passed",
+        AVAILABLE,
+        &[(rejects_four_ops.0, &rejects_over_four_ops)],
+        &many_keys,
+    );
 }
 
 #[test]

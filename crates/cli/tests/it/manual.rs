@@ -16,18 +16,18 @@ fn root() -> PathBuf {
 fn check_page(page: &str, parts: &[(&str, String)]) {
     let path = root().join(page);
     let found = fs::read_to_string(&path).expect("the page exists");
-    let mut wanted = found.clone();
+    let mut expected = found.clone();
     for (name, text) in parts {
         let marker = format!("<!-- generated: {name} -->\n");
-        let (before, rest) = wanted.split_once(&marker).expect("a start marker");
+        let (before, rest) = expected.split_once(&marker).expect("a start marker");
         let (_, after) = rest.split_once("<!-- end -->").expect("an end marker");
-        wanted = format!("{before}{marker}\n{text}\n<!-- end -->{after}");
+        expected = format!("{before}{marker}\n{text}\n<!-- end -->{after}");
     }
     if env::var_os("UPDATE_MANUAL").is_some() {
-        fs::write(&path, wanted).expect("the page is writable");
+        fs::write(&path, expected).expect("the page is writable");
     } else {
         assert!(
-            found == wanted,
+            found == expected,
             "{page} is stale; run UPDATE_MANUAL=1 cargo xtask test native --only manual::"
         );
     }

@@ -5,19 +5,19 @@ use faultline_lessons::read_folder;
 
 use crate::scratch::{Scratch, pinned};
 
-fn old_course(name: &str, wanted: fn(&str) -> bool) -> (Scratch, Files) {
-    let here = Scratch::new(name);
+fn old_course(name: &str, is_included: fn(&str) -> bool) -> (Scratch, Files) {
+    let scratch = Scratch::new(name);
     let mut files = read_folder(&pinned("4f50318/lessons")).unwrap();
-    files.retain(|path, _| path == "course.toml" || wanted(path));
+    files.retain(|path, _| path == "course.toml" || is_included(path));
     for (path, text) in &files {
-        here.write(&format!("lessons/{path}"), text);
+        scratch.write(&format!("lessons/{path}"), text);
     }
-    (here, files)
+    (scratch, files)
 }
 
 #[test]
 fn the_whole_course_converts_without_losing_text() {
-    let (here, files) = old_course("migrate-all", |_| true);
+    let (scratch, files) = old_course("migrate-all", |_| true);
     for command in [
         "lint",
         "lint lessons/09-bully",
@@ -25,13 +25,13 @@ fn the_whole_course_converts_without_losing_text() {
         "run 09-bully",
         "handout 09-bully",
     ] {
-        let reply = here.call(command);
+        let reply = scratch.call(command);
         assert!(
             reply.code == 1 && (reply.out + &reply.err).contains("faultline migrate"),
             "{command}"
         );
     }
-    let report = here.call("migrate lessons");
+    let report = scratch.call("migrate lessons");
     assert!(
         report.code == 0 && report.out.contains("14 lessons converted"),
         "{report:?}"
@@ -48,10 +48,10 @@ fn the_whole_course_converts_without_losing_text() {
     let outdated = |line| format!("To fix: 12-discovery/lesson.toml:{line}:29: {why}");
     assert_eq!(to_fix, [87, 89].map(outdated));
     for (path, old) in files.iter().filter(|(path, _)| path.contains("/lesson.")) {
-        assert_eq!(here.read(&format!("lessons/{path}.orig")), *old);
+        assert_eq!(scratch.read(&format!("lessons/{path}.orig")), *old);
         let (slug, name) = path.split_once('/').unwrap();
         let [manifest, prose] =
-            ["toml", "md"].map(|end| here.read(&format!("lessons/{slug}/lesson.{end}")));
+            ["toml", "md"].map(|end| scratch.read(&format!("lessons/{slug}/lesson.{end}")));
         if name == "lesson.md" {
             let is_structure =
                 |line: &str| line.starts_with("### ") || ["---", "## Steps"].contains(&line);
@@ -72,21 +72,26 @@ fn the_whole_course_converts_without_losing_text() {
             assert!(both.contains(&text.replace('\\', "")), "{path}: {text}");
         }
         assert_eq!(
-            here.call(&format!("run {slug} --until 2s")).code,
+            scratch.call(&format!("run {slug} --until 2s")).code,
             0,
             "{slug}"
         );
     }
-    assert!(here.call("migrate .").out.contains("\n0 lessons converted"));
+    assert!(
+        scratch
+            .call("migrate .")
+            .out
+            .contains("\n0 lessons converted")
+    );
 }
 
 #[test]
 fn a_lesson_that_cannot_be_converted_is_left_alone() {
-    let (here, files) = old_course("migrate-one", |path| path.starts_with("05"));
+    let (scratch, files) = old_course("migrate-one", |path| path.starts_with("05"));
     let path = "lessons/05-sharding/lesson.toml";
     let old = &files["05-sharding/lesson.toml"];
-    here.write("lessons/05-sharding/lesson.toml.orig", "precious");
-    for (text, says) in [
+    scratch.write("lessons/05-sharding/lesson.toml.orig", "precious");
+    for (text, expected_text) in [
         (
             old.replace("minutes", "minuets"),
             "lesson.toml:8:1: unknown field",
@@ -94,21 +99,24 @@ fn a_lesson_that_cannot_be_converted_is_left_alone() {
         (old.replace("\"look-up\"", "\"look\""), "must be in both"),
         (old.clone(), "move it away first"),
     ] {
-        here.write(path, &text);
-        let reply = here.call("migrate lessons/05-sharding");
-        assert!(reply.code == 1 && reply.out.contains(says), "{reply:?}");
-        assert_eq!(here.read(path), text);
+        scratch.write(path, &text);
+        let reply = scratch.call("migrate lessons/05-sharding");
+        assert!(
+            reply.code == 1 && reply.out.contains(expected_text),
+            "{reply:?}"
+        );
+        assert_eq!(scratch.read(path), text);
         assert_eq!(
-            here.read("lessons/05-sharding/lesson.md"),
+            scratch.read("lessons/05-sharding/lesson.md"),
             files["05-sharding/lesson.md"]
         );
     }
-    assert_eq!(here.call("migrate nowhere").code, 2);
+    assert_eq!(scratch.call("migrate nowhere").code, 2);
 }
 
 #[test]
 fn surplus_buttons_are_merged_and_failing_checks_reported() {
-    let (here, files) = old_course("migrate-long", |path| path.starts_with("05"));
+    let (scratch, files) = old_course("migrate-long", |path| path.starts_with("05"));
     let waits = format!(
         "actions = [{}{{",
         "{ label = \"Wait\", play = \"10ms\" }, ".repeat(25)
@@ -117,8 +125,8 @@ fn surplus_buttons_are_merged_and_failing_checks_reported() {
         .replace("actions = [{", &waits)
         .replace("\"open\"", "\"violated\"")
         .replace("When Node C", &"Think first. ".repeat(80));
-    here.write("lessons/05-sharding/lesson.toml", manifest);
-    let report = here.call("migrate lessons/05-sharding").out;
+    scratch.write("lessons/05-sharding/lesson.toml", manifest);
+    let report = scratch.call("migrate lessons/05-sharding").out;
     assert!(
         report.contains("merged into one") && report.contains("(found: open)"),
         "{report}"

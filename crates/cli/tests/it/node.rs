@@ -91,13 +91,13 @@ impl Network {
     }
 
     /// Sends a request to one node after another until the response is right.
-    fn ask_until(&mut self, body: &Value, is_right: impl Fn(&Value) -> bool) -> Value {
+    fn ask_until(&mut self, body: &Value, is_expected: impl Fn(&Value) -> bool) -> Value {
         let end = Instant::now() + TIMEOUT;
         let nodes = self.nodes.len();
         for number in (1..=nodes).cycle() {
             if self.nodes[number - 1].0.try_wait().unwrap().is_none() {
                 let answer = self.ask(&format!("n{number}"), body.clone());
-                if is_right(&answer) {
+                if is_expected(&answer) {
                     return answer;
                 }
                 assert!(Instant::now() < end, "{body}: {answer}");
@@ -180,17 +180,18 @@ fn a_broadcast_reaches_all_five_nodes() {
 #[test]
 fn a_store_of_five_nodes_survives_two_crashes() {
     let mut network = Network::start(5, &lesson("40-own-store/solution.py"));
-    let is = |kind: &'static str| move |answer: &Value| answer["type"] == kind;
+    let has_type = |kind: &'static str| move |answer: &Value| answer["type"] == kind;
     network.ask_until(
         &json!({ "type": "write", "key": 0, "value": 3 }),
-        is("write_ok"),
+        has_type("write_ok"),
     );
     for (child, _) in &mut network.nodes[..2] {
         child.kill().unwrap();
         child.wait().unwrap();
     }
-    let held = network.ask_until(&json!({ "type": "read", "key": 0 }), is("read_ok"));
-    assert_eq!(held["value"], 3);
+    let read_response =
+        network.ask_until(&json!({ "type": "read", "key": 0 }), has_type("read_ok"));
+    assert_eq!(read_response["value"], 3);
     let cas = |from: i64| json!({ "type": "cas", "key": 0, "from": from, "to": 4 });
     let is_decided = |answer: &Value| answer["code"] != 11;
     let refused = network.ask_until(&cas(9), is_decided);

@@ -65,13 +65,16 @@ fn parameters_commands_and_metrics_reach_the_program() {
     assert_eq!(turns("--set hold=2s --set size=5", &[]), 3);
     assert_eq!(turns("", &["500ms pass-on a"]), 6);
     assert_eq!(turns("", &["500ms crash B"]), 1);
-    for (args, words) in [
+    for (args, expected_text) in [
         ("run ring --set size=9", "2 to 5"),
         ("run ring --at 1s pass-on", "use pass-on <node>"),
         ("run rink", "did you mean \"ring\""),
     ] {
         let reply = scratch.call(args);
-        assert!(reply.code == 2 && reply.err.contains(words), "{reply:?}");
+        assert!(
+            reply.code == 2 && reply.err.contains(expected_text),
+            "{reply:?}"
+        );
     }
     let listed = scratch.call("list ring").out;
     assert!(listed.contains("How often a node has received the token."));
@@ -104,7 +107,7 @@ fn an_edited_copy_can_change_everything_but_the_nodes() {
     let is_edited = reply.out.contains("turns: 2") && reply.out.contains("few is violated");
     assert!(reply.code == 1 && is_edited, "{reply:?}");
 
-    for (program, words) in [
+    for (program, expected_text) in [
         (original.replace("A B C", "A B X"), "decides the nodes"),
         ("x = 1".to_owned(), "name yours Member\n"),
         (
@@ -114,7 +117,10 @@ fn an_edited_copy_can_change_everything_but_the_nodes() {
     ] {
         scratch.write("copy.py", program);
         let reply = scratch.call("run ring --code copy.py");
-        assert!(reply.code == 2 && reply.err.contains(words), "{reply:?}");
+        assert!(
+            reply.code == 2 && reply.err.contains(expected_text),
+            "{reply:?}"
+        );
     }
 }
 
@@ -142,7 +148,7 @@ fn an_invariant_is_never_skipped_in_silence() {
     let scratch = ring("protocol-unchecked");
     let original = scratch.read(FILE);
     let wrap = "def wrap(f): return lambda c: f(c)\n@invariant\n@wrap";
-    for (decorators, value, code, words) in [
+    for (decorators, value, code, expected_text) in [
         (wrap, "False", 1, "never is violated"),
         ("@invariant", "{1: 2}", 2, "never returned a dict"),
         ("@metric\n@invariant", "False", 2, "a function of its own"),
@@ -150,8 +156,8 @@ fn an_invariant_is_never_skipped_in_silence() {
         let added = format!("{decorators}\ndef never(cluster): return {value}\n");
         scratch.write("copy.py", original.clone() + &added);
         let reply = scratch.call("run ring --code copy.py --until 1s --exit-code");
-        let is_said = reply.out.contains(words) || reply.err.contains(words);
-        assert!(reply.code == code && is_said, "{reply:?}");
+        let has_text = reply.out.contains(expected_text) || reply.err.contains(expected_text);
+        assert!(reply.code == code && has_text, "{reply:?}");
     }
 
     scratch.write(FILE, original + "def one_token(cluster): pass\n");
@@ -163,7 +169,7 @@ fn an_invariant_is_never_skipped_in_silence() {
 fn lint_reports_a_declaration_at_its_line() {
     let scratch = ring("protocol-lint");
     let original = scratch.read(FILE);
-    for (right, wrong, words) in [
+    for (right, wrong, expected_text) in [
         (
             "duration=20",
             "duration=2 * 10",
@@ -173,7 +179,10 @@ fn lint_reports_a_declaration_at_its_line() {
     ] {
         scratch.write(FILE, original.replace(right, wrong));
         let reply = scratch.call("lint");
-        assert!(reply.code == 1 && reply.out.contains(words), "{reply:?}");
+        assert!(
+            reply.code == 1 && reply.out.contains(expected_text),
+            "{reply:?}"
+        );
     }
 }
 
@@ -184,7 +193,7 @@ fn the_observer_sees_clocks_causality_and_the_checkers() {
     scratch.write("probe.py", fs::read(probe).unwrap());
     let commands = ["0s offset B -2s", "3s crash C", "3500ms restart C"];
     let metrics = run(&scratch, "--code probe.py --until 4s", &commands)["metrics"].take();
-    for (name, wanted) in [
+    for (name, expected) in [
         ("clocks", "-1 1"),
         ("order", "True False False False"),
         ("faults", "crash restart"),
@@ -193,12 +202,12 @@ fn the_observer_sees_clocks_causality_and_the_checkers() {
         ("all_events", "True"),
         ("anomalies", "None write skew"),
     ] {
-        assert_eq!(metrics[name], wanted, "{name}");
+        assert_eq!(metrics[name], expected, "{name}");
     }
 }
 
 /// Each of the course's protocols, with settings that break it.
-const BROKEN: [(&str, &[&str]); 7] = [
+const BREAKING_SETTINGS: [(&str, &[&str]); 7] = [
     ("paxos", &["adopt=false", "durable=false"]),
     ("clock-skew", &["stamps=local", "stamps=ntp", "naive=true"]),
     ("vector-clocks", &["clock=lamport", "causal=false"]),
@@ -217,9 +226,13 @@ fn the_search_tells_broken_protocols_from_right_ones() {
         let report = scratch.call(&format!("check {options} --budget 30m --format json"));
         report.json()["found"].take()
     };
-    let is_full = faultline_testing::seeds(1, 2).count() > 1;
-    let (count, runs) = if is_full { (usize::MAX, 200) } else { (1, 8) };
-    for (system, settings) in BROKEN.into_iter().take(count) {
+    let is_full_sweep = faultline_testing::seeds(1, 2).count() > 1;
+    let (count, runs) = if is_full_sweep {
+        (usize::MAX, 200)
+    } else {
+        (1, 8)
+    };
+    for (system, settings) in BREAKING_SETTINGS.into_iter().take(count) {
         assert_eq!(search(format!("{system} --runs {runs}")), 0, "{system}");
         for setting in settings.iter().take(count) {
             let found = search(format!("{system} --set {setting} --runs 200"));
@@ -244,7 +257,7 @@ fn a_protocol_draws_the_same_random_numbers_as_cpython() {
 fn a_misused_chart_or_narration_is_explained() {
     let scratch = ring("protocol-charts");
     let original = scratch.read(FILE);
-    for (old, new, words) in [
+    for (old, new, expected_text) in [
         ("length=20", "length=0", "1 to 600 seconds"),
         ("chart.state(", "chart.line(", "as a number, not a str"),
         ("state(node.id", "state('A'", "already has the state 'A'"),
@@ -254,6 +267,9 @@ fn a_misused_chart_or_narration_is_explained() {
     ] {
         scratch.write("copy.py", original.replace(old, new));
         let reply = scratch.call("run ring --code copy.py --format svg");
-        assert!(reply.code == 2 && reply.err.contains(words), "{reply:?}");
+        assert!(
+            reply.code == 2 && reply.err.contains(expected_text),
+            "{reply:?}"
+        );
     }
 }

@@ -22,7 +22,7 @@ fn course(name: &str, protocol: &str) -> Scratch {
     scratch
 }
 
-/// Runs it with lines appended, and with commands such as "1s crash A".
+/// Runs the protocol with `lines` appended, and with commands such as "1s crash A".
 fn run(scratch: &Scratch, lines: &str, options: &str, commands: &[&str]) -> Reply {
     scratch.write(
         "edited.py",
@@ -102,17 +102,20 @@ fn only_a_fixed_node_can_crash_itself_and_losses_are_known() {
         &commands,
     );
     assert_eq!(metric(&reply, "mishaps"), "crash@1.085 C1@0.5 B9@1.09");
-    let loose = course("wires-loose", &WIRES.replace(", fixed=True", ""));
-    let reply = run(&loose, "", "", &commands);
+    let without_fixed = course("wires-loose", &WIRES.replace(", fixed=True", ""));
+    let reply = run(&without_fixed, "", "", &commands);
     assert!(reply.err.contains("may call crash()"), "{reply:?}");
 }
 
 #[test]
 fn a_protocol_may_use_these_names_for_its_own_purposes() {
-    let own = "def zone(n): return n\nnetwork = zone(3)\nsample_every = 2\nPeer.crash = lambda self: None";
-    let scratch = course("wires-names", &format!("{WIRES}\n{own}\n"));
+    let redefinitions = "def zone(n): return n\nnetwork = zone(3)\nsample_every = 2\nPeer.crash = lambda self: None";
+    let scratch = course("wires-names", &format!("{WIRES}\n{redefinitions}\n"));
     assert_eq!(
-        metric(&run(&scratch, own, "", &["1s give-up B"]), "mishaps"),
+        metric(
+            &run(&scratch, redefinitions, "", &["1s give-up B"]),
+            "mishaps"
+        ),
         ""
     );
 }
@@ -120,7 +123,7 @@ fn a_protocol_may_use_these_names_for_its_own_purposes() {
 #[test]
 fn a_wrong_setting_is_named() {
     let scratch = course("wires-wrong", WIRES);
-    for (lines, words) in [
+    for (lines, expected_text) in [
         ("network(fifo='A-D')", "'A-D' is not a pair of nodes"),
         ("network(fifo=3)", "takes fifo=True"),
         ("network(jitter=2)", "jitter of 0 to 1"),
@@ -135,6 +138,9 @@ fn a_wrong_setting_is_named() {
         ("sample_every(0)", "0.001 to 60 seconds"),
     ] {
         let reply = run(&scratch, lines, "", &[]);
-        assert!(reply.code != 0 && reply.err.contains(words), "{reply:?}");
+        assert!(
+            reply.code != 0 && reply.err.contains(expected_text),
+            "{reply:?}"
+        );
     }
 }

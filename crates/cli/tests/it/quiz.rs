@@ -19,9 +19,9 @@ const SITE: &str = "https://example.edu/a&b/";
 const PNG: &[u8] = b"\x89PNG";
 
 fn call(args: &str) -> std::process::Output {
-    let mut words = vec!["quiz", "--lessons", COURSE];
-    words.extend(args.split_whitespace());
-    faultline(&words)
+    let mut all_args = vec!["quiz", "--lessons", COURSE];
+    all_args.extend(args.split_whitespace());
+    faultline(&all_args)
 }
 
 /// Two problems of each of the two kinds.
@@ -61,8 +61,9 @@ fn elements<'a>(xml: &'a str, start: &str) -> Vec<&'a str> {
     }
 }
 
-/// The words that a browser shows of some HTML, which must have nothing for a platform to act on.
-fn shown(html: &str) -> String {
+/// The text that a browser shows for some HTML. Asserts that it has no sequence that a learning
+/// platform would interpret.
+fn visible_text(html: &str) -> String {
     let pieces: Vec<_> = (html.split('<'))
         .map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text))
         .collect();
@@ -72,9 +73,9 @@ fn shown(html: &str) -> String {
     unescape(&pieces.concat()).unwrap().into_owned()
 }
 
-/// Like [`shown`], for the HTML in the first element of a name.
-fn shown_in(xml: &str, name: &str) -> String {
-    shown(&unescape(elements(xml, name)[0]).unwrap())
+/// Like [`visible_text`], for the HTML in the first element of a name.
+fn visible_text_in(xml: &str, name: &str) -> String {
+    visible_text(&unescape(elements(xml, name)[0]).unwrap())
 }
 
 /// The right answer as a student would type or see it.
@@ -95,11 +96,11 @@ fn a_seed_gives_the_same_bytes_and_another_gives_other_problems() {
 #[test]
 fn no_problem_is_repeated_even_if_a_kind_runs_out() {
     let problems = problems(&call("60-bucket --variants 36 --format json").stdout);
-    let asks: BTreeSet<_> = problems
+    let questions: BTreeSet<_> = problems
         .iter()
         .map(|problem| field(problem, "ask"))
         .collect();
-    assert_eq!(asks.len(), 72);
+    assert_eq!(questions.len(), 72);
     for problem in &problems {
         let tokens = format!(" {} tokens", field(problem, "answer"));
         assert!(field(problem, "ask").contains(&tokens), "{problem}");
@@ -131,16 +132,16 @@ fn a_quiz_that_cannot_be_written_is_refused() {
     ] {
         fails(call(args).into(), 2, cause);
     }
-    let here = Scratch::new("quiz-limit");
-    let large = here.call("quiz 04-rate-limiting 05-sharding --variants 1000");
+    let scratch = Scratch::new("quiz-limit");
+    let large = scratch.call("quiz 04-rate-limiting 05-sharding --variants 1000");
     fails(large, 2, "the limit is 5000");
     let reply =
-        succeeds(here.call("quiz 04-rate-limiting --variants 1 --format moodle --out q.xml"));
+        succeeds(scratch.call("quiz 04-rate-limiting --variants 1 --format moodle --out q.xml"));
     assert!(
         reply.out.is_empty() && reply.err.contains("--site"),
         "{reply:?}"
     );
-    assert!(!here.read("q.xml").contains("href"));
+    assert!(!scratch.read("q.xml").contains("href"));
 }
 
 #[test]
@@ -163,7 +164,7 @@ fn each_paper_has_one_problem_of_each_kind_and_only_the_key_has_answers() {
 fn moodle_gets_a_category_for_each_kind_and_marks_the_right_answer() {
     let xml = String::from_utf8(quiz("moodle", 7)).unwrap();
     let paths = elements(&xml, "category>").into_iter();
-    let paths: Vec<_> = paths.map(|path| shown_in(path, "text>")).collect();
+    let paths: Vec<_> = paths.map(|path| visible_text_in(path, "text>")).collect();
     assert_eq!(
         paths,
         [
@@ -176,7 +177,7 @@ fn moodle_gets_a_category_for_each_kind_and_marks_the_right_answer() {
     assert_eq!(questions.each_ref().map(Vec::len), [2, 2]);
     for (question, problem) in questions.concat().iter().zip(problems(&quiz("json", 7))) {
         let part = |start| elements(question, start)[0];
-        assert!(shown_in(part("questiontext"), "text>").starts_with(field(&problem, "ask")));
+        assert!(visible_text_in(part("questiontext"), "text>").starts_with(field(&problem, "ask")));
         assert!(
             BASE64_STANDARD
                 .decode(part("file"))
@@ -185,18 +186,20 @@ fn moodle_gets_a_category_for_each_kind_and_marks_the_right_answer() {
         );
         let right = elements(question, "answer fraction=\"100\"");
         assert_eq!(right.len(), 1);
-        assert_eq!(shown_in(right[0], "text>"), right_answer(&problem));
-        assert!(shown_in(part("generalfeedback"), "text>").contains(field(&problem, "working")));
+        assert_eq!(visible_text_in(right[0], "text>"), right_answer(&problem));
+        assert!(
+            visible_text_in(part("generalfeedback"), "text>").contains(field(&problem, "working"))
+        );
         let link = field(&problem, "link").replace('&', "&amp;amp;");
         assert!(
             part("generalfeedback").contains(&link) && !part("questiontext").contains("problem=")
         );
-        let slip = field(&problem["mistakes"][0], "feedback");
+        let mistake_feedback = field(&problem["mistakes"][0], "feedback");
         let feedback = elements(question, "feedback");
         assert!(
             feedback
                 .iter()
-                .any(|feedback| shown_in(feedback, "text>") == slip)
+                .any(|feedback| visible_text_in(feedback, "text>") == mistake_feedback)
         );
     }
 }
@@ -225,21 +228,22 @@ fn canvas_gets_a_group_for_each_kind_and_no_mistake_earns_marks() {
     }
     let items = elements(&xml, "item ").into_iter().zip(&files[2..]);
     for ((item, picture), problem) in items.zip(problems(&quiz("json", 7))) {
-        assert!(shown_in(item, "mattext").starts_with(field(&problem, "ask")));
+        assert!(visible_text_in(item, "mattext").starts_with(field(&problem, "ask")));
         assert!(item.contains(picture) && read(picture).starts_with(PNG));
         let scoring = elements(item, "respcondition continue=\"No\"");
         assert_eq!(scoring.len(), 1);
         let right = elements(scoring[0], "varequal")[0];
         if problem["unit"].is_null() {
             let label = elements(item, &format!("response_label ident=\"{right}\""))[0];
-            assert_eq!(shown_in(label, "mattext"), right_answer(&problem));
+            assert_eq!(visible_text_in(label, "mattext"), right_answer(&problem));
         } else {
             assert_eq!(elements(item, "varequal"), [right_answer(&problem)]);
         }
         let feedback = elements(item, "itemfeedback");
-        assert!(shown_in(feedback[0], "mattext").contains(field(&problem, "working")));
+        assert!(visible_text_in(feedback[0], "mattext").contains(field(&problem, "working")));
         assert!(
-            shown_in(feedback[1], "mattext").contains(field(&problem["mistakes"][0], "feedback"))
+            visible_text_in(feedback[1], "mattext")
+                .contains(field(&problem["mistakes"][0], "feedback"))
         );
     }
 }

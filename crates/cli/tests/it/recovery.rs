@@ -94,7 +94,7 @@ fn the_last_stage_fails_on_the_same_run_as_the_one_that_it_includes() {
 }
 
 #[test]
-fn a_checker_gets_its_limit_and_says_when() {
+fn a_checker_receives_its_limit_and_reports_the_time_of_the_violation() {
     let graded = grade(
         &course("recovery-checker"),
         "def on_put_ok(self, msg): pass",
@@ -108,13 +108,13 @@ fn a_checker_gets_its_limit_and_says_when() {
 #[test]
 fn a_program_cannot_forge_evidence() {
     let scratch = course("recovery-forged");
-    for (forgery, words) in [
+    for (forgery, expected_text) in [
         ("self.record('stored', word=word)", "Store lacks"),
         ("self._runtime.node.record('send', {})", "recorded already"),
     ] {
         let graded = grade(&scratch, &format!("def say(self, word): {forgery}"), "");
         assert!(
-            graded["verdict"] == "failed" && graded.to_string().contains(words),
+            graded["verdict"] == "failed" && graded.to_string().contains(expected_text),
             "{graded}"
         );
     }
@@ -123,10 +123,10 @@ fn a_program_cannot_forge_evidence() {
 #[test]
 fn a_suite_without_evidence_gets_a_note() {
     let verify = ["verify", "60-mutex", "--solution-only"];
-    let trusting = call(&pinned("84052046"), &verify, b"");
+    let without_evidence = call(&pinned("84052046"), &verify, b"");
     assert!(
-        trusting.code == 0 && trusting.err.contains("only pretends"),
-        "{trusting:?}"
+        without_evidence.code == 0 && without_evidence.err.contains("only pretends"),
+        "{without_evidence:?}"
     );
     assert_eq!(
         course("recovery-note").call("verify --solution-only").err,
@@ -137,7 +137,7 @@ fn a_suite_without_evidence_gets_a_note() {
 #[test]
 fn an_exception_names_the_node_the_operation_and_the_time() {
     let scratch = course("recovery-exception");
-    for (method, words) in [
+    for (method, expected_text) in [
         ("on_start(self)", "At 0.00 s, the nodes were starting."),
         (
             "flush(self)",
@@ -155,7 +155,7 @@ fn an_exception_names_the_node_the_operation_and_the_time() {
         );
         let failure = &graded["scenarios"][0]["failure"];
         assert!(
-            failure["found"].as_str().unwrap().ends_with(words),
+            failure["found"].as_str().unwrap().ends_with(expected_text),
             "{failure}"
         );
         assert!(failure["at_ms"].as_u64().unwrap() < 600, "{failure}");
@@ -182,9 +182,9 @@ fn the_search_blames_a_protocol_only_after_every_fault_is_repaired() {
 
 #[test]
 fn the_search_gives_waiting_nodes_something_to_do_or_says_that_it_could_not() {
-    let check = |more: &[&str]| {
+    let check = |options: &[&str]| {
         let args = ["check", "mutex", "--runs=1", "--budget=30m", "--exit-code"];
-        call(&pinned("84052046"), &[&args, more].concat(), b"")
+        call(&pinned("84052046"), &[&args, options].concat(), b"")
     };
     let tie = check(&[]);
     assert!(tie.code == 1 && tie.out.contains("want B"), "{tie:?}");
@@ -193,9 +193,14 @@ fn the_search_gives_waiting_nodes_something_to_do_or_says_that_it_could_not() {
         check(&["--at", "1s", "want A", "--at", "1s", "want C"]).code,
         1
     );
-    for (at, command, words) in [("1s", "crash A", "--faults"), ("99s", "want A", "--until")] {
+    for (at, command, expected_text) in
+        [("1s", "crash A", "--faults"), ("99s", "want A", "--until")]
+    {
         let reply = check(&["--at", at, command]);
-        assert!(reply.code == 2 && reply.err.contains(words), "{reply:?}");
+        assert!(
+            reply.code == 2 && reply.err.contains(expected_text),
+            "{reply:?}"
+        );
     }
 
     let scratch = course("recovery-idle");

@@ -9,52 +9,62 @@ const COURSE: &str = "lessons/course.toml";
 
 #[test]
 fn the_course_file_withholds_solutions_and_names_a_broker() {
-    let here = course("course-settings");
+    let scratch = course("course-settings");
     let settings = include_str!("../../../../static/join/settings.json");
-    here.write("page/join/settings.json", settings);
-    edit(&here, COURSE, "no_solutions = false", "no_solutions = true");
-    edit(&here, COURSE, "# broker =", "broker =");
+    scratch.write("page/join/settings.json", settings);
+    edit(
+        &scratch,
+        COURSE,
+        "no_solutions = false",
+        "no_solutions = true",
+    );
+    edit(&scratch, COURSE, "# broker =", "broker =");
     let published = |options: &str| {
-        succeeds(here.call(&format!("{SITE} {options}")));
-        let settings: Value = here.read("public/join/settings.json").parse().unwrap();
+        succeeds(scratch.call(&format!("{SITE} {options}")));
+        let settings: Value = scratch.read("public/join/settings.json").parse().unwrap();
         let broker = settings["broker"].as_str().unwrap().to_owned();
-        (Published::read(&here).has(SECRET), broker)
+        (Published::read(&scratch).has(SECRET), broker)
     };
     let broker = "wss://mqtt.example.edu:8084/mqtt";
     assert_eq!(published(""), (false, broker.to_owned()));
     let overridden = published("--with-solutions --broker wss://other.example");
     assert_eq!(overridden, (true, "wss://other.example".to_owned()));
 
-    edit(&here, COURSE, "wss://", "mqtt://");
+    edit(&scratch, COURSE, "wss://", "mqtt://");
     for command in [SITE, "lint"] {
-        fails(here.call(command), 1, "course.toml:8:10: broker: expected");
+        fails(
+            scratch.call(command),
+            1,
+            "course.toml:8:10: broker: expected",
+        );
     }
     // At the end of the file, the setting belongs to a track, and must not be ignored.
-    here.write(COURSE, here.read(COURSE) + "no_solutions = true\n");
-    fails(here.call(SITE), 1, "no_solutions");
+    scratch.write(COURSE, scratch.read(COURSE) + "no_solutions = true\n");
+    fails(scratch.call(SITE), 1, "no_solutions");
     // A course with no lessons yet must not fall back to the built-in course and its solutions.
-    std::fs::remove_dir_all(here.0.join("lessons")).unwrap();
-    here.write(COURSE, "no_solutions = true");
-    fails(here.call(SITE), 1, "the course has no lessons");
+    std::fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
+    scratch.write(COURSE, "no_solutions = true");
+    fails(scratch.call(SITE), 1, "the course has no lessons");
 }
 
 #[test]
 fn the_engine_keeps_its_address_until_it_changes() {
-    let here = course("engine-address");
-    here.write("page/code/engine.json", r#"{"bytes":3}"#);
+    let scratch = course("engine-address");
+    scratch.write("page/code/engine.json", r#"{"bytes":3}"#);
     let address_after = |command: &str, module: &str| {
-        here.write("page/code/engine_bg.wasm", module);
-        succeeds(here.call(command));
-        let site = Published::read(&here);
+        scratch.write("page/code/engine_bg.wasm", module);
+        succeeds(scratch.call(command));
+        let site = Published::read(&scratch);
         let note: Value = serde_json::from_slice(site.versioned("code/engine.json")).unwrap();
         let address = note["address"].as_str().unwrap();
         let from_note = format!("public/{}/code/{address}", site.version);
         assert_eq!(
-            (&*here.read(&from_note), &note["bytes"]),
+            (&*scratch.read(&from_note), &note["bytes"]),
             (module, &3.into())
         );
         assert!(
-            here.read("public/sw.js")
+            scratch
+                .read("public/sw.js")
                 .contains(&address["../../".len()..])
         );
         address.to_owned()
@@ -67,14 +77,18 @@ fn the_engine_keeps_its_address_until_it_changes() {
 
 #[test]
 fn a_forks_folder_takes_the_place_of_the_lessons_in_an_older_program() {
-    let here = course("as-built-in");
-    edit(&here, COURSE, "order = []", "order = ['60-mine']");
+    let scratch = course("as-built-in");
+    edit(&scratch, COURSE, "order = []", "order = ['60-mine']");
     let by_track = format!("{SITE} --only our-lessons");
-    fails(here.call(&by_track), 2, "not a lesson or a built-in track");
+    fails(
+        scratch.call(&by_track),
+        2,
+        "not a lesson or a built-in track",
+    );
     let as_fork = format!("{by_track} --as-built-in");
-    fails(here.call(&as_fork), 1, "cannot link to");
+    fails(scratch.call(&as_fork), 1, "cannot link to");
     let text = "lessons/60-mine/lesson.md";
-    edit(&here, text, "30-once-or-twice", "https://example.edu/");
-    let reply = succeeds(here.call(&as_fork));
+    edit(&scratch, text, "30-once-or-twice", "https://example.edu/");
+    let reply = succeeds(scratch.call(&as_fork));
     assert!(reply.out.contains("Our lessons: 60-mine\n"), "{reply:?}");
 }

@@ -19,7 +19,7 @@ fn the_majority_side_of_a_partition_leads_and_no_property_is_violated() {
 }
 
 #[test]
-fn the_figures_of_the_guide() {
+fn sharding_gives_the_workshop_guides_figures() {
     let figures = |moved: i64, percent: f64| {
         [
             ("/system", json!("sharding")),
@@ -63,7 +63,7 @@ fn the_figures_of_the_guide() {
 }
 
 #[test]
-fn the_text_is_the_guides() {
+fn shardings_text_output_matches_the_workshop_guide() {
     let text = stdout(&[
         "run",
         "sharding",
@@ -197,7 +197,7 @@ fn a_breaker_opens_probes_and_closes() {
 }
 
 #[test]
-fn a_herd_queries_five_times_or_once() {
+fn a_stampede_queries_five_times_or_once_with_single_flight() {
     for (set, queries) in [("protection=none", 5), ("protection=single-flight", 1)] {
         let run = ["run", "stampede", "--set", set];
         let json = json_of(&[run.as_slice(), &["--format", "json"]].concat());
@@ -251,7 +251,7 @@ fn a_command_changes_the_run() {
 
 /// Latencies fall with more workers, rise with more requests, and a slow node stays slow.
 #[test]
-fn the_scaling_journey_in_figures() {
+fn each_scaling_phase_gives_the_expected_latencies() {
     let metrics = |set: &str| {
         let mut run = json_of(&["run", "service", "--set", set, "--format", "json"]);
         run["metrics"].take()
@@ -368,31 +368,31 @@ impl Drop for TemporaryFile {
 
 #[test]
 fn a_run_file_replays_to_the_same_run_and_can_be_run_on() {
-    for of in ["sharding", "01-small"] {
+    for name in ["sharding", "01-small"] {
         let args = [
-            "run", of, "--set", "nodes=5", "--seed", "9", "--at", "1.5s", "crash A", "--until",
+            "run", name, "--set", "nodes=5", "--seed", "9", "--at", "1.5s", "crash A", "--until",
             "2s",
         ];
         let file = stdout(&[args.as_slice(), &["--format", "run"]].concat());
-        let file = TemporaryFile::new(&format!("{of}.json"), file.as_bytes());
-        let ran = stdout(&[args.as_slice(), &["--format", "json"]].concat());
-        assert_eq!(stdout(&["replay", file.name()]), ran);
+        let file = TemporaryFile::new(&format!("{name}.json"), file.as_bytes());
+        let original = stdout(&[args.as_slice(), &["--format", "json"]].concat());
+        assert_eq!(stdout(&["replay", file.name()]), original);
         assert_eq!(
             stdout(&["run", file.name(), "--format", "json"]),
-            ran,
-            "{of}"
+            original,
+            "{name}"
         );
         assert_eq!(
             stdout(&["replay", file.name(), "--format", "run"]),
             stdout(&["run", file.name(), "--format", "run"]),
         );
         let more = ["--set", "nodes=4", "--at", "1.2s", "heal", "--until", "3s"];
-        let whole = [
-            "run", of, "--seed", "9", "--set", "nodes=4", "--at", "1.2s", "heal", "--at", "1.5s",
+        let all_at_once = [
+            "run", name, "--seed", "9", "--set", "nodes=4", "--at", "1.2s", "heal", "--at", "1.5s",
             "crash A", "--until", "3s", "--link",
         ];
-        let run_on = [&["run", file.name(), "--link"], more.as_slice()].concat();
-        assert_eq!(stdout(&run_on), stdout(&whole));
+        let extended = [&["run", file.name(), "--link"], more.as_slice()].concat();
+        assert_eq!(stdout(&extended), stdout(&all_at_once));
     }
 }
 
@@ -459,8 +459,8 @@ fn metrics_over_time_are_a_table() {
         ["time_ms", "0", "500", "1000", "1500", "2000", "2250"]
     );
     let last: BTreeMap<_, _> = rows[0].iter().zip(&rows[6]).collect();
-    let ran = json_of(&[run.as_slice(), &["--format", "json"]].concat());
-    let metrics = ran["metrics"].as_object().expect("an object");
+    let original = json_of(&[run.as_slice(), &["--format", "json"]].concat());
+    let metrics = original["metrics"].as_object().expect("an object");
     assert!(metrics.len() > 10, "{metrics:?}");
     for (name, value) in metrics {
         match value.as_f64() {
@@ -476,7 +476,7 @@ fn metrics_over_time_are_a_table() {
 
     // With several panes, a column for the pane follows the time.
     let rows = table(&["run", "01-small", "--until", "1s", "--every", "1s"]);
-    let heads: Vec<_> = rows.iter().map(|row| [&*row[0], &*row[1]]).collect();
+    let first_columns: Vec<_> = rows.iter().map(|row| [&*row[0], &*row[1]]).collect();
     let expected = [
         ["0", "modulo"],
         ["0", "ring"],
@@ -484,24 +484,24 @@ fn metrics_over_time_are_a_table() {
         ["1000", "ring"],
     ];
     assert_eq!(
-        heads,
+        first_columns,
         [&[["time_ms", "pane"]], expected.as_slice()].concat()
     );
 }
 
 #[test]
 fn a_link_replays_to_the_same_run() {
-    for of in ["sharding", "01-small"] {
+    for name in ["sharding", "01-small"] {
         let args = [
-            "run", of, "--set", "nodes=5", "--seed", "9", "--at", "100ms", "crash A", "--until",
+            "run", name, "--set", "nodes=5", "--seed", "9", "--at", "100ms", "crash A", "--until",
             "2s",
         ];
         let link = stdout(&[args.as_slice(), &["--link"]].concat());
-        assert!(link.starts_with(&format!("#/{of}?run=3.")), "{link}");
-        let ran = stdout(&[args.as_slice(), &["--format", "json"]].concat());
+        assert!(link.starts_with(&format!("#/{name}?run=3.")), "{link}");
+        let original = stdout(&[args.as_slice(), &["--format", "json"]].concat());
         let address = format!("https://example.org/faultline/{link}");
-        assert_eq!(stdout(&["replay", &link]), ran);
-        assert_eq!(stdout(&["replay", address.trim()]), ran);
+        assert_eq!(stdout(&["replay", &link]), original);
+        assert_eq!(stdout(&["replay", address.trim()]), original);
     }
 }
 
@@ -521,7 +521,7 @@ fn a_lesson_gives_all_its_panes() {
     );
 }
 
-/// This includes a run whose trace is longer than a lab keeps.
+/// One of the runs has a longer trace than a `Lab` keeps in memory.
 #[test]
 fn the_trace_is_whole_and_one_entry_a_line() {
     for until in ["10s", "400s"] {
@@ -542,7 +542,7 @@ fn the_trace_is_whole_and_one_entry_a_line() {
 
 /// Checks a log as ShiViz reads it: pairs of lines, where a host's own clock counts its events and
 /// no clock names a future event. Returns the first problem, if any.
-fn fault_of_shiviz_log(log: &str) -> Option<String> {
+fn shiviz_log_problem(log: &str) -> Option<String> {
     let lines: Vec<&str> = log.lines().collect();
     let mut counts: BTreeMap<String, u64> = BTreeMap::new();
     for pair in lines.chunks(2) {
@@ -577,7 +577,7 @@ fn shiviz_accepts_the_log() {
     let log = stdout(&["run", "sharding", "--format", "shiviz"]);
     let (parser, log) = log.split_once("\n\n").expect("a header");
     assert_eq!(parser, r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)");
-    assert_eq!(fault_of_shiviz_log(log), None);
+    assert_eq!(shiviz_log_problem(log), None);
     // The check can fail: without its third entry, the log is invalid.
     let without: Vec<&str> = log
         .lines()
@@ -585,8 +585,8 @@ fn shiviz_accepts_the_log() {
         .filter(|(n, _)| n / 2 != 2)
         .map(|l| l.1)
         .collect();
-    let fault = fault_of_shiviz_log(&without.join("\n"));
-    assert!(fault.is_some_and(|fault| fault.contains("miscounts")));
+    let problem = shiviz_log_problem(&without.join("\n"));
+    assert!(problem.is_some_and(|problem| problem.contains("miscounts")));
 }
 
 #[test]
@@ -627,7 +627,7 @@ fn a_sweep_summarises_every_numeric_metric() {
         Expect::Text(&["2 runs", "modulo\n", "ring\n", "keys_moved"]),
     );
     // Threads finish in any order, which must not affect the summary.
-    let on = |threads: &str| {
+    let with_threads = |threads: &str| {
         Command::new(env!("CARGO_BIN_EXE_faultline"))
             .args(["run", "sharding", "--seeds", "1..20", "--format", "json"])
             .env("RAYON_NUM_THREADS", threads)
@@ -635,9 +635,9 @@ fn a_sweep_summarises_every_numeric_metric() {
             .expect("the command starts")
             .stdout
     };
-    let alone = on("1");
+    let alone = with_threads("1");
     assert!(!alone.is_empty());
-    assert_eq!(alone, on("4"));
+    assert_eq!(alone, with_threads("4"));
 }
 
 /// `faultline bench` computes the workload's reference values for seed 42. Timings depend on the

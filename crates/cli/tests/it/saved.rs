@@ -1,11 +1,11 @@
-//! Links and files as users bring them, outside the checkout.
+//! Tests opening the links and files that users have saved, from a folder outside the checkout.
 
 use faultline_course::{Address, SavedRun};
 use faultline_lessons::read_folder;
 
 use crate::scratch::{Scratch, call, pinned};
 
-/// As Windows PowerShell's `>` writes it.
+/// Encodes text as Windows PowerShell's `>` writes it: UTF-16 with a byte order mark and CRLF.
 fn utf16(text: &str) -> Vec<u8> {
     format!("\u{feff}{}", text.replace('\n', "\r\n"))
         .encode_utf16()
@@ -15,53 +15,53 @@ fn utf16(text: &str) -> Vec<u8> {
 
 #[test]
 fn the_course_is_built_in_and_a_course_on_disk_wins() {
-    let here = Scratch::new("built-in");
+    let scratch = Scratch::new("built-in");
     let moved = || {
-        let run = here.call("run 05-sharding --format json").json();
+        let run = scratch.call("run 05-sharding --format json").json();
         [0, 1].map(|pane| run["panes"][pane]["metrics"]["keys_moved"].clone())
     };
     assert_eq!(moved(), [746, 246]);
-    here.write("lessons/piano/scales.pdf", [0xff, 0x80]);
-    here.write("lessons/course.toml", "teacher = 'Zoë'");
+    scratch.write("lessons/piano/scales.pdf", [0xff, 0x80]);
+    scratch.write("lessons/course.toml", "teacher = 'Zoë'");
     assert_eq!(moved(), [746, 246]);
-    std::fs::remove_dir_all(here.0.join("lessons")).unwrap();
+    std::fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
     for (path, text) in read_folder(&pinned("1386b63/lessons")).unwrap() {
-        here.write(
+        scratch.write(
             &format!("lessons/{path}"),
             utf16(&text.replace("seed = 42", "seed = 77")),
         );
     }
-    assert_eq!(here.call("run 13-hash --format json").json()["seed"], 77);
+    assert_eq!(scratch.call("run 13-hash --format json").json()["seed"], 77);
 }
 
 #[test]
 fn files_and_standard_input_may_come_from_windows() {
-    let here = Scratch::new("windows");
+    let scratch = Scratch::new("windows");
     let program = "def hash(key):\n    return len(key)\n";
     let init = r#"{"src":"c0","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}"#;
-    here.write("node.star", "def on_message(node, message):\n    pass\n");
+    scratch.write("node.star", "def on_message(node, message):\n    pass\n");
     for (command, text) in [
         ("run sharding --format json --code -", program.to_owned()),
-        ("replay -", here.call("run bully --link").out),
-        ("replay -", here.call("run bully --format run").out),
+        ("replay -", scratch.call("run bully --link").out),
+        ("replay -", scratch.call("run bully --format run").out),
         (
             "history - --model register",
-            here.call("run quorum --format history").out,
+            scratch.call("run quorum --format history").out,
         ),
         ("node --code node.star", format!("{init}\n")),
     ] {
         let args: Vec<_> = command.split(' ').collect();
-        let plain = call(&here.0, &args, text.as_bytes());
+        let plain = call(&scratch.0, &args, text.as_bytes());
         assert!(plain.code == 0 && !plain.out.is_empty(), "{plain:?}");
         for bytes in [utf16(&text), format!("\u{feff}{text}").into()] {
-            assert_eq!(call(&here.0, &args, &bytes).out, plain.out, "{command}");
-            here.write("saved", bytes);
+            assert_eq!(call(&scratch.0, &args, &bytes).out, plain.out, "{command}");
+            scratch.write("saved", bytes);
             let by_name: Vec<_> = args
                 .iter()
                 .map(|arg| if *arg == "-" { "saved" } else { arg })
                 .collect();
             if by_name != args {
-                assert_eq!(call(&here.0, &by_name, b"").out, plain.out, "{command}");
+                assert_eq!(call(&scratch.0, &by_name, b"").out, plain.out, "{command}");
             }
         }
     }
@@ -69,18 +69,18 @@ fn files_and_standard_input_may_come_from_windows() {
 
 #[test]
 fn a_run_that_replays_differently_opens_and_says_so() {
-    let here = Scratch::new("differs");
-    let file = here.call("run 13-hash --format run").out;
+    let scratch = Scratch::new("differs");
+    let file = scratch.call("run 13-hash --format run").out;
     let mut saved = SavedRun::from_file(&file, &|_| None).unwrap();
     for (fingerprint, differs) in [(saved.fingerprint.unwrap(), false), (0xabc, true)] {
         saved.fingerprint = Some(fingerprint);
-        here.write("run.json", saved.to_file().unwrap());
+        scratch.write("run.json", saved.to_file().unwrap());
         for command in [
             "replay run.json",
             "run run.json --format json",
             &format!("replay {}", saved.to_link().unwrap()),
         ] {
-            let reply = here.call(command);
+            let reply = scratch.call(command);
             assert_eq!(
                 (reply.code, reply.err.contains("replays differently")),
                 (0, differs)
@@ -91,19 +91,21 @@ fn a_run_that_replays_differently_opens_and_says_so() {
                 differs
             );
         }
-        assert_eq!(here.call("run run.json --seed 5").err, "");
+        assert_eq!(scratch.call("run run.json --seed 5").err, "");
     }
 }
 
 #[test]
 fn a_preset_still_applies_to_a_file_that_spells_out_its_defaults() {
-    let here = Scratch::new("preset");
-    here.write(
+    let scratch = Scratch::new("preset");
+    scratch.write(
         "run.json",
-        here.call("run service --until 1s --format run").out,
+        scratch.call("run service --until 1s --format run").out,
     );
     assert_eq!(
-        here.call("run run.json --set phase=2 --format json").json()["params"]["workers"],
+        scratch
+            .call("run run.json --set phase=2 --format json")
+            .json()["params"]["workers"],
         10
     );
 }

@@ -21,19 +21,19 @@ pub const SECRET: &str = "self.seen.add(msg.key)";
 
 /// A folder with a page and the lesson `60-mine`.
 pub fn course(name: &str) -> Scratch {
-    let here = Scratch::new(name);
-    write_page(&here);
-    succeeds(here.call("new mine"));
-    here
+    let scratch = Scratch::new(name);
+    write_page(&scratch);
+    succeeds(scratch.call("new mine"));
+    scratch
 }
 
-pub fn write_page(here: &Scratch) {
-    here.write("page/index.html", include_str!("../../../../index.html"));
-    here.write("page/sw.js", include_str!("../../../../static/sw.js"));
-    here.write("page/manifest.webmanifest", r#"{"name": "Faultline"}"#);
-    here.write("page/app.js", "// The program.");
-    here.write("page/course/40-own-store.bin", "from another course");
-    here.write("page/code/tapes/old.bin", "from another course");
+pub fn write_page(scratch: &Scratch) {
+    scratch.write("page/index.html", include_str!("../../../../index.html"));
+    scratch.write("page/sw.js", include_str!("../../../../static/sw.js"));
+    scratch.write("page/manifest.webmanifest", r#"{"name": "Faultline"}"#);
+    scratch.write("page/app.js", "// The program.");
+    scratch.write("page/course/40-own-store.bin", "from another course");
+    scratch.write("page/code/tapes/old.bin", "from another course");
 }
 
 #[track_caller]
@@ -49,16 +49,16 @@ pub fn fails(reply: Reply, code: i32, cause: &str) {
 }
 
 #[track_caller]
-pub fn edit(here: &Scratch, file: &str, old: &str, new: &str) {
-    let text = here.read(file);
+pub fn edit(scratch: &Scratch, file: &str, old: &str, new: &str) {
+    let text = scratch.read(file);
     assert!(text.contains(old), "{file} has no {old:?}");
-    here.write(file, text.replace(old, new));
+    scratch.write(file, text.replace(old, new));
 }
 
-pub fn copy_lesson(here: &Scratch, from: &str, slug: &str) {
-    let folder = here.0.join(from);
+pub fn copy_lesson(scratch: &Scratch, from: &str, slug: &str) {
+    let folder = scratch.0.join(from);
     for (name, text) in faultline_lessons::read_folder(&folder).unwrap() {
-        here.write(&format!("lessons/{slug}/{name}"), text);
+        scratch.write(&format!("lessons/{slug}/{name}"), text);
     }
 }
 
@@ -69,8 +69,8 @@ pub struct Published {
 }
 
 impl Published {
-    pub fn read(here: &Scratch) -> Self {
-        let root = here.0.join("public");
+    pub fn read(scratch: &Scratch) -> Self {
+        let root = scratch.0.join("public");
         let paths = WalkDir::new(&root)
             .into_iter()
             .map(|entry| entry.unwrap().into_path());
@@ -78,7 +78,7 @@ impl Published {
             let name = path.strip_prefix(&root).unwrap().to_string_lossy();
             (name.replace('\\', "/"), fs::read(&path).unwrap())
         });
-        let html = here.read("public/index.html");
+        let html = scratch.read("public/index.html");
         let (_, version) = html.split_once("name=\"version\" content=\"").unwrap();
         Self {
             files: files.collect(),
@@ -113,13 +113,13 @@ impl Published {
 
 #[test]
 fn a_course_written_for_release_84052046_is_published() {
-    let here = course("released-course");
-    fs::remove_dir_all(here.0.join("lessons")).unwrap();
+    let scratch = course("released-course");
+    fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
     for (name, text) in faultline_lessons::read_folder(&pinned("84052046/lessons")).unwrap() {
-        here.write(&format!("lessons/{name}"), text);
+        scratch.write(&format!("lessons/{name}"), text);
     }
-    succeeds(here.call(&format!("{SITE} --no-solutions")));
-    let lessons = Published::read(&here).index().lessons;
+    succeeds(scratch.call(&format!("{SITE} --no-solutions")));
+    let lessons = Published::read(&scratch).index().lessons;
     let mut slugs: Vec<_> = lessons.iter().map(|lesson| &lesson.slug).collect();
     slugs.sort();
     assert_eq!(
@@ -128,7 +128,8 @@ fn a_course_written_for_release_84052046_is_published() {
     );
     for slug in slugs {
         assert!(
-            here.read(&format!("public/read/{slug}/index.html"))
+            scratch
+                .read(&format!("public/read/{slug}/index.html"))
                 .contains("<svg class=narrow")
         );
     }
@@ -136,12 +137,12 @@ fn a_course_written_for_release_84052046_is_published() {
 
 #[test]
 fn a_briefs_answer_is_never_searched_and_can_be_withheld() {
-    let here = course("brief-site");
-    fs::remove_dir_all(here.0.join("lessons")).unwrap();
-    succeeds(here.call("new tickets --brief"));
+    let scratch = course("brief-site");
+    fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
+    succeeds(scratch.call("new tickets --brief"));
     for (option, is_shown) in [("", true), ("--no-solutions", false)] {
-        succeeds(here.call(&format!("{SITE} {option}")));
-        let site = Published::read(&here);
+        succeeds(scratch.call(&format!("{SITE} {option}")));
+        let site = Published::read(&scratch);
         let search = String::from_utf8_lossy(site.versioned("course/search.bin"));
         assert!(search.contains("copes easily"));
         for secret in ["instances = 2", "checks each instance", "Redundancy needs"] {
@@ -151,7 +152,7 @@ fn a_briefs_answer_is_never_searched_and_can_be_withheld() {
     }
 }
 
-/// A goal that is no brief, without its id.
+/// A tuning goal, as an example of a goal that is not a brief. Its `id` is left out.
 const TUNING: &str = "
 kind = 'tune'
 until = '12s'
@@ -177,8 +178,9 @@ fn no_arrangement_of_steps_publishes_a_briefs_answer() {
     };
     let starter = "starter.design.toml";
     let solution = "solution.design.toml";
-    // The goals, the designs of the first step and of one after the debrief, and what is left.
-    for (goals, first, later, kept) in [
+    // Each case has the goals, the design of the first step, the design of a step after the
+    // debrief, and the IDs of the goals that are still published.
+    for (goals, first, later, remaining_goals) in [
         (
             format!("{brief}[[goals]]\nid = 'later'{TUNING}"),
             starter,
@@ -205,14 +207,14 @@ fn no_arrangement_of_steps_publishes_a_briefs_answer() {
         ),
         (challenge("starter"), starter, starter, "extra"),
     ] {
-        let here = course("brief-arrangements");
-        fs::remove_dir_all(here.0.join("lessons")).unwrap();
-        succeeds(here.call("new tickets --brief"));
+        let scratch = course("brief-arrangements");
+        fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
+        succeeds(scratch.call("new tickets --brief"));
         let [toml, text] = ["toml", "md"].map(|end| format!("lessons/60-tickets/lesson.{end}"));
-        here.write("lessons/60-tickets/goals.toml", goals);
-        edit(&here, &toml, starter, first);
+        scratch.write("lessons/60-tickets/goals.toml", goals);
+        edit(&scratch, &toml, starter, first);
         edit(
-            &here,
+            &scratch,
             &toml,
             "do.play = \"1s\"",
             &format!("do.set.design = '{starter}'"),
@@ -221,40 +223,43 @@ fn no_arrangement_of_steps_publishes_a_briefs_answer() {
             "button = 'On'\ndo.set.design = '{later}'\n[[steps]]\nid = 'later'\n\
              button = 'On'\ndo.play = '1s'\n[[steps]]\nid = 'end'"
         );
-        here.write(&toml, here.read(&toml) + &steps);
+        scratch.write(&toml, scratch.read(&toml) + &steps);
         edit(
-            &here,
+            &scratch,
             &text,
             "## Recap",
             "## More. {#later}\n\nGo on.\n\n## End. {#end}\n\nDone.\n\n## Recap",
         );
-        succeeds(here.call(&format!("{SITE} --no-solutions")));
-        let site = Published::read(&here);
+        succeeds(scratch.call(&format!("{SITE} --no-solutions")));
+        let site = Published::read(&scratch);
         for secret in [
             "instances = 2",
             "Tickets2",
             "checks each instance",
             "Redundancy needs",
         ] {
-            assert!(!site.has(secret), "{first}, {later}, {kept}: {secret}");
+            assert!(
+                !site.has(secret),
+                "{first}, {later}, {remaining_goals}: {secret}"
+            );
         }
         let goals: Vec<Goal> =
             postcard::from_bytes(site.versioned("course/60-tickets.goals.bin")).unwrap();
         let ids: Vec<_> = goals.iter().map(|goal| goal.id.as_str()).collect();
-        assert_eq!(ids.join(" "), kept);
+        assert_eq!(ids.join(" "), remaining_goals);
     }
 }
 
 #[test]
 fn a_course_written_for_release_0_3_0_is_published() {
-    let here = course("released-templates");
-    fs::remove_dir_all(here.0.join("lessons")).unwrap();
+    let scratch = course("released-templates");
+    fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
     for (name, text) in faultline_lessons::read_folder(&pinned("d0ac6bed/lessons")).unwrap() {
-        here.write(&format!("lessons/{name}"), text);
+        scratch.write(&format!("lessons/{name}"), text);
     }
-    assert_eq!(succeeds(here.call(SITE)).err, "");
+    assert_eq!(succeeds(scratch.call(SITE)).err, "");
     for slug in ["60-payments", "61-ring", "62-checkout"] {
-        let article = here.read(&format!("public/read/{slug}/index.html"));
+        let article = scratch.read(&format!("public/read/{slug}/index.html"));
         assert!(article.contains("<svg class=narrow"), "{slug}");
     }
 }
@@ -262,183 +267,197 @@ fn a_course_written_for_release_0_3_0_is_published() {
 #[test]
 fn lessons_written_for_releases_0_4_0_and_0_5_0_are_published() {
     for (release, slug) in [("01aeb788", "60-tickets"), ("cc79062b", "60-payments")] {
-        let here = course(&format!("released-{slug}"));
-        fs::remove_dir_all(here.0.join("lessons")).unwrap();
+        let scratch = course(&format!("released-{slug}"));
+        fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
         for (name, text) in
             faultline_lessons::read_folder(&pinned(release).join("lessons")).unwrap()
         {
-            here.write(&format!("lessons/{name}"), text);
+            scratch.write(&format!("lessons/{name}"), text);
         }
-        assert_eq!(succeeds(here.call(SITE)).err, "");
-        let article = here.read(&format!("public/read/{slug}/index.html"));
+        assert_eq!(succeeds(scratch.call(SITE)).err, "");
+        let article = scratch.read(&format!("public/read/{slug}/index.html"));
         assert!(article.contains("<svg class=narrow"), "{slug}");
     }
 }
 
 #[test]
 fn a_site_carries_the_source_but_visitors_do_not_download_it() {
-    let here = course("site-source");
-    here.write("page/notices.txt", "See source.zip.");
-    here.write("page/source.zip", "The source.");
-    succeeds(here.call("site --page page --out first"));
-    succeeds(here.call("site --page first --no-solutions --out public"));
-    let site = Published::read(&here);
+    let scratch = course("site-source");
+    scratch.write("page/notices.txt", "See source.zip.");
+    scratch.write("page/source.zip", "The source.");
+    succeeds(scratch.call("site --page page --out first"));
+    succeeds(scratch.call("site --page first --no-solutions --out public"));
+    let site = Published::read(&scratch);
     assert_eq!(site.versioned("source.zip"), b"The source.");
-    let worker = here.read("public/sw.js");
+    let worker = scratch.read("public/sw.js");
     assert!(worker.contains("notices.txt") && !worker.contains("source.zip"));
 }
 
 #[test]
 fn the_join_page_keeps_its_address_and_is_downloaded_only_by_those_who_use_it() {
-    let here = course("room");
+    let scratch = course("room");
     let first = "site --page page --out first --broker wss://mqtt.example.edu";
-    fails(here.call(first), 1, "this page has no live room");
-    here.write(
+    fails(scratch.call(first), 1, "this page has no live room");
+    scratch.write(
         "page/join/index.html",
         include_str!("../../../../static/join/index.html"),
     );
-    here.write(
+    scratch.write(
         "page/join/settings.json",
         include_str!("../../../../static/join/settings.json"),
     );
-    here.write("page/live/phone/page.js", "// The script.");
-    succeeds(here.call(first));
+    scratch.write("page/live/phone/page.js", "// The script.");
+    succeeds(scratch.call(first));
     assert!(
-        here.read("first/join/settings.json")
+        scratch
+            .read("first/join/settings.json")
             .contains("wss://mqtt.example.edu")
     );
 
-    succeeds(here.call("site --page first --join-url https://example.edu/cs --out public"));
-    let settings: Value = here.read("public/join/settings.json").parse().unwrap();
+    succeeds(scratch.call("site --page first --join-url https://example.edu/cs --out public"));
+    let settings: Value = scratch.read("public/join/settings.json").parse().unwrap();
     assert_eq!(settings["broker"], Value::Null);
     assert_eq!(settings["site"], "https://example.edu/cs/");
     let script = format!(
         "\"../{}/live/phone/page.js\"",
-        Published::read(&here).version
+        Published::read(&scratch).version
     );
-    assert!(here.read("public/join/index.html").contains(&script));
-    let worker = here.read("public/sw.js");
+    assert!(scratch.read("public/join/index.html").contains(&script));
+    let worker = scratch.read("public/sw.js");
     assert!(!worker.contains("phone/page.js") && !worker.contains("\"join/"));
 }
 
 #[test]
 fn a_new_lesson_lints_verifies_and_grades() {
-    let here = course("new");
-    succeeds(here.call("lint"));
-    succeeds(here.call("verify --lessons ."));
-    succeeds(here.call("grade 60-mine lessons/60-mine/solution.py"));
+    let scratch = course("new");
+    succeeds(scratch.call("lint"));
+    succeeds(scratch.call("verify --lessons ."));
+    succeeds(scratch.call("grade 60-mine lessons/60-mine/solution.py"));
     fails(
-        here.call("grade 60-mine lessons/60-mine/starter.py"),
+        scratch.call("grade 60-mine lessons/60-mine/starter.py"),
         1,
         "balance is 60",
     );
 
-    here.write("lessons/course.toml", "title = 'Kept'");
+    scratch.write("lessons/course.toml", "title = 'Kept'");
     assert!(
-        succeeds(here.call("new Vector_clocks"))
+        succeeds(scratch.call("new Vector_clocks"))
             .out
             .contains("61-vector-clocks")
     );
-    assert_eq!(here.read("lessons/course.toml"), "title = 'Kept'");
-    fails(here.call("new mine"), 2, "already has the lesson 60-mine");
-    fails(here.call("new 61-other"), 2, "61-vector-clocks");
-    fails(here.call("new ../mine"), 2, "cannot be a lesson's name");
+    assert_eq!(scratch.read("lessons/course.toml"), "title = 'Kept'");
+    fails(
+        scratch.call("new mine"),
+        2,
+        "already has the lesson 60-mine",
+    );
+    fails(scratch.call("new 61-other"), 2, "61-vector-clocks");
+    fails(scratch.call("new ../mine"), 2, "cannot be a lesson's name");
 }
 
 #[test]
 fn a_site_has_the_chosen_lessons_under_its_own_title() {
-    let here = course("site");
+    let scratch = course("site");
     edit(
-        &here,
+        &scratch,
         "lessons/course.toml",
         "include = []",
         "include = ['08-gossip']",
     );
     edit(
-        &here,
+        &scratch,
         "lessons/course.toml",
         "order = []",
         "order = ['08-gossip']",
     );
     edit(
-        &here,
+        &scratch,
         "lessons/course.toml",
         "\"Distributed systems\"",
         "'R&D <\"1\">'",
     );
-    succeeds(here.call(&format!("{SITE} --include 01-nodes")));
-    let site = Published::read(&here);
+    succeeds(scratch.call(&format!("{SITE} --include 01-nodes")));
+    let site = Published::read(&scratch);
 
     let index = site.index();
     let order = index
         .syllabus()
         .map(|lesson| format!("{} {}", lesson.track, lesson.slug));
-    let wanted = [
+    let expected = [
         "first-steps 01-nodes",
         "our-lessons 08-gossip",
         "our-lessons 60-mine",
     ];
     assert_eq!(
         (order.collect::<Vec<_>>(), index.tracks.len()),
-        (wanted.map(String::from).into(), 2)
+        (expected.map(String::from).into(), 2)
     );
     assert!(!site.has("from another course") && !site.has("30-once-or-twice"));
     assert!(site.has(SECRET) && site.tapes().len() > 1);
     site.versioned("course/60-mine.tests.json");
 
-    let html = here.read("public/index.html");
+    let html = scratch.read("public/index.html");
     assert_eq!(
         html.matches("R&amp;D &lt;&quot;1&quot;&gt;").count(),
         5,
         "{html}"
     );
     assert!(html.contains(&format!("href=\"{}/app.js\"", site.version)));
-    let manifest: Value = here.read("public/manifest.webmanifest").parse().unwrap();
+    let manifest: Value = scratch.read("public/manifest.webmanifest").parse().unwrap();
     assert_eq!(manifest["name"], "R&D <\"1\">");
 
-    let worker = here.read("public/sw.js");
+    let worker = scratch.read("public/sw.js");
     let (_, list) = worker.split_once("FILES = ").unwrap();
     let list: BTreeMap<String, String> =
         serde_json::from_str(list.split_once(';').unwrap().0).unwrap();
     let is_listed = |name: &str| list.contains_key(&name.replace("/index.html", "/"));
-    let mut spare = Vec::from([".faultline-site", "index.html", "sw.js"].map(String::from));
-    spare.push(format!("{}/course/inventory.json", site.version));
+    let mut not_precached = Vec::from([".faultline-site", "index.html", "sw.js"].map(String::from));
+    not_precached.push(format!("{}/course/inventory.json", site.version));
     for Lesson { slug, .. } in &index.lessons {
-        spare.extend([format!("{slug}.html"), format!("cards/{slug}.png")]);
+        not_precached.extend([format!("{slug}.html"), format!("cards/{slug}.png")]);
         let still = |kind| format!("{}/course/{slug}.{kind}.still.json", site.version);
-        spare.extend(["wide", "wide-calm", "narrow", "narrow-calm"].map(still));
+        not_precached.extend(["wide", "wide-calm", "narrow", "narrow-calm"].map(still));
     }
-    spare.sort();
-    assert!(site.files.keys().filter(|name| !is_listed(name)).eq(&spare));
+    not_precached.sort();
+    assert!(
+        site.files
+            .keys()
+            .filter(|name| !is_listed(name))
+            .eq(&not_precached)
+    );
     // The home page is listed as "./".
-    assert_eq!(list.len(), site.files.len() - spare.len() + 1);
+    assert_eq!(list.len(), site.files.len() - not_precached.len() + 1);
 }
 
 #[test]
 fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
-    let here = course("articles");
-    succeeds(here.call(&format!("{SITE} --url https://example.edu/r&d")));
-    let article = here.read("public/read/60-mine/index.html");
+    let scratch = course("articles");
+    succeeds(scratch.call(&format!("{SITE} --url https://example.edu/r&d")));
+    let article = scratch.read("public/read/60-mine/index.html");
     let address = "https://example.edu/r&amp;d/read/60-mine/";
     let style = format!(
         "\"../../{}/article/style.css",
-        Published::read(&here).version
+        Published::read(&scratch).version
     );
     assert!(article.contains(&format!("rel=\"canonical\" href=\"{address}\"")));
     assert!(article.contains(&style) && article.contains("· Distributed systems</title>"));
-    let sitemap = here.read("public/sitemap.xml");
+    let sitemap = scratch.read("public/sitemap.xml");
     assert!(sitemap.contains(address) && sitemap.matches("<loc>").count() == 3);
-    assert!(here.read("public/index.html").contains("href=\"read/\""));
-    let gallery = here.read("public/read/index.html");
+    assert!(scratch.read("public/index.html").contains("href=\"read/\""));
+    let gallery = scratch.read("public/read/index.html");
     assert!(gallery.contains("href=\"60-mine/\""));
-    let version = Published::read(&here).version;
+    let version = Published::read(&scratch).version;
     let picture = format!("{version}/course/60-mine.thumbnail.svg");
     assert!(gallery.contains(&format!("src=\"../{picture}\"")));
-    assert!(here.read(&format!("public/{picture}")).starts_with("<svg"));
+    assert!(
+        scratch
+            .read(&format!("public/{picture}"))
+            .starts_with("<svg")
+    );
     assert!(article.contains(&format!("\"../../{version}/page/menu.css")));
 
-    let site = Published::read(&here);
-    let own = here.read("public/60-mine.html");
+    let site = Published::read(&scratch);
+    let lesson_page = scratch.read("public/60-mine.html");
     let title = site.lesson("60-mine").title;
     let version = &site.version;
     for part in [
@@ -447,7 +466,7 @@ fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
         format!("href=\"{version}/app.js\""),
         "name=\"lessons\" content=\"60-mine\"".to_owned(),
     ] {
-        assert!(own.contains(&part), "{own} lacks {part}");
+        assert!(lesson_page.contains(&part), "{lesson_page} lacks {part}");
     }
 
     let root = "https://example.edu/r&amp;d/";
@@ -460,7 +479,7 @@ fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
         "read/index.html",
         "read/60-mine/index.html",
     ] {
-        let html = here.read(&format!("public/{file}"));
+        let html = scratch.read(&format!("public/{file}"));
         for (property, start) in [
             ("type", String::new()),
             ("title", String::new()),
@@ -479,10 +498,10 @@ fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
     }
 
     // Another site that is made from this one inherits neither its address nor its solutions.
-    fs::rename(here.0.join("public"), here.0.join("first")).unwrap();
-    succeeds(here.call("site --page first --out public --no-solutions"));
-    assert!(!Published::read(&here).has("example.edu"));
-    let without = here.read("public/read/60-mine/index.html");
+    fs::rename(scratch.0.join("public"), scratch.0.join("first")).unwrap();
+    succeeds(scratch.call("site --page first --out public --no-solutions"));
+    assert!(!Published::read(&scratch).has("example.edu"));
+    let without = scratch.read("public/read/60-mine/index.html");
     for secret in [SECRET, "figure-once", "Only the key identifies"] {
         assert!(
             article.contains(secret) && !without.contains(secret),
@@ -492,12 +511,12 @@ fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
     assert!(without.contains("figure-paid"));
     assert!(without.contains("content=\"../../cards/60-mine.png"));
     fails(
-        here.call(&format!("{SITE} --url example.edu")),
+        scratch.call(&format!("{SITE} --url example.edu")),
         2,
         "such as https://",
     );
     fails(
-        here.call(&format!("{SITE} --url https://example.edu/?a")),
+        scratch.call(&format!("{SITE} --url https://example.edu/?a")),
         2,
         "cannot contain '?'",
     );
@@ -505,15 +524,15 @@ fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
 
 #[test]
 fn only_a_mistake_in_article_toml_fails_the_lint() {
-    let here = course("article-lint");
+    let scratch = course("article-lint");
     edit(
-        &here,
+        &scratch,
         "lessons/60-mine/lesson.md",
         "make that safe",
         "use the button",
     );
-    succeeds(here.call("lint"));
-    let reply = succeeds(here.call("article 60-mine"));
+    succeeds(scratch.call("lint"));
+    let reply = succeeds(scratch.call("article 60-mine"));
     assert!(reply.out.contains("[Challenge] Spot the retries.") && !reply.out.contains('{'));
     assert!(
         reply
@@ -521,10 +540,10 @@ fn only_a_mistake_in_article_toml_fails_the_lint() {
             .contains("stage direction: In this lesson you use the button.")
     );
 
-    here.write("lessons/60-mine/article.toml", "[steps.payd]");
+    scratch.write("lessons/60-mine/article.toml", "[steps.payd]");
     for (command, code) in [("lint", 1), ("article 60-mine --draft", 1), (SITE, 0)] {
         fails(
-            here.call(command),
+            scratch.call(command),
             code,
             "article.toml:1:8: \"payd\" is not a step",
         );
@@ -533,19 +552,19 @@ fn only_a_mistake_in_article_toml_fails_the_lint() {
 
 #[test]
 fn omitted_lessons_become_text_but_misspelt_ones_are_errors() {
-    let here = course("omitted");
+    let scratch = course("omitted");
     // Copied folders alone are a course, with the built-in tracks and glossary.
-    fs::remove_file(here.0.join("lessons/course.toml")).unwrap();
+    fs::remove_file(scratch.0.join("lessons/course.toml")).unwrap();
     let toml = "lessons/60-mine/lesson.toml";
     edit(
-        &here,
+        &scratch,
         toml,
         "\"our-lessons\"",
         "'lab'\nrequires = ['05-sharding']",
     );
-    succeeds(here.call("lint"));
-    succeeds(here.call(SITE));
-    let lesson = Published::read(&here).lesson("60-mine");
+    succeeds(scratch.call("lint"));
+    succeeds(scratch.call(SITE));
+    let lesson = Published::read(&scratch).lesson("60-mine");
     assert!(lesson.requires.is_empty() && !lesson.terms.is_empty());
     assert!(
         lesson
@@ -562,70 +581,75 @@ fn omitted_lessons_become_text_but_misspelt_ones_are_errors() {
     assert!(matches!(&items[0][0], Block::Paragraph(inlines) if inlines[0] == text));
 
     let term = "[[terms]]\nname = 'retry'\ndefinition = 'Our own.'\nlessons = ['01-nodes']";
-    here.write("lessons/glossary.toml", term);
-    succeeds(here.call(SITE));
-    let site = Published::read(&here);
+    scratch.write("lessons/glossary.toml", term);
+    succeeds(scratch.call(SITE));
+    let site = Published::read(&scratch);
     assert!(site.has("Our own.") && !site.has("01-nodes"));
 
-    edit(&here, toml, "05-sharding", "05-shardng");
-    edit(&here, "lessons/60-mine/lesson.md", "30-once", "30-onse");
-    here.write("lessons/course.toml", "include = ['08-gosip']");
+    edit(&scratch, toml, "05-sharding", "05-shardng");
+    edit(&scratch, "lessons/60-mine/lesson.md", "30-once", "30-onse");
+    scratch.write("lessons/course.toml", "include = ['08-gosip']");
     for command in [SITE, "lint"] {
         for cause in [
             "\"05-shardng\" is not",
             "cannot link to",
             "did you mean \"08-gossip\"",
         ] {
-            fails(here.call(command), 1, cause);
+            fails(scratch.call(command), 1, cause);
         }
     }
-    assert_eq!(Published::read(&here).files, site.files);
+    assert_eq!(Published::read(&scratch).files, site.files);
 }
 
 #[test]
 fn without_solutions_no_file_has_one() {
-    let here = course("no-solutions");
-    let solution = here.read("lessons/60-mine/solution.py");
+    let scratch = course("no-solutions");
+    let solution = scratch.read("lessons/60-mine/solution.py");
     let other_design = "def on_message(node, m):\n    paid = node.state.setdefault('paid', {})\n    \
                         paid[m.key] = m.amount\n    node.state['balance'] = sum(paid.values())\n";
     // The next lesson starts from this one's solution.
-    copy_lesson(&here, "lessons/60-mine", "61-next");
+    copy_lesson(&scratch, "lessons/60-mine", "61-next");
     for file in ["solution.py", "tests.toml"] {
-        fs::remove_file(here.0.join("lessons/61-next").join(file)).unwrap();
+        fs::remove_file(scratch.0.join("lessons/61-next").join(file)).unwrap();
     }
-    here.write(
+    scratch.write(
         "lessons/61-next/starter.py",
         format!("# Go on from here.\n{solution}"),
     );
-    edit(&here, "lessons/61-next/lesson.toml", "by_code = true", "");
-    here.write("lessons/60-mine/other.py", other_design);
+    edit(
+        &scratch,
+        "lessons/61-next/lesson.toml",
+        "by_code = true",
+        "",
+    );
+    scratch.write("lessons/60-mine/other.py", other_design);
     let toml = "lessons/60-mine/lesson.toml";
-    let more = "button = 'Show'\ndo = { code = 'solution.py', from = '1s' }\n\
+    let extra_steps = "button = 'Show'\ndo = { code = 'solution.py', from = '1s' }\n\
                 [[steps]]\nid = 'end'\n\
                 [[failures]]\nbutton = 'Solve'\ndo = { code = 'solution.py' }\n\
                 [code]\nexamples = [{ label = 'Other', file = 'other.py' }, \
                 { label = 'Start', file = 'starter.py' }]";
-    here.write(toml, here.read(toml) + more);
+    scratch.write(toml, scratch.read(toml) + extra_steps);
     let quoted = format!("## The end. {{#end}}\n\nDone.\n\n```\n{solution}```\n\n## Recap");
-    edit(&here, "lessons/60-mine/lesson.md", "## Recap", &quoted);
+    edit(&scratch, "lessons/60-mine/lesson.md", "## Recap", &quoted);
     edit(
-        &here,
+        &scratch,
         "lessons/60-mine/lesson.md",
         "Ask what",
         &format!("Hint: `{SECRET}`. Ask what"),
     );
 
-    succeeds(here.call(SITE));
-    let with = Published::read(&here);
+    succeeds(scratch.call(SITE));
+    let with = Published::read(&scratch);
     assert!(with.has(SECRET) && with.has("sum(paid.values())"));
-    let reply = succeeds(here.call(&format!("{SITE} --no-solutions")));
+    let reply = succeeds(scratch.call(&format!("{SITE} --no-solutions")));
     assert!(
         reply
             .out
             .contains("61-next: the starter, which solves 60-mine"),
         "{reply:?}"
     );
-    let without = Published::read(&here);
+    let without = Published::read(&scratch);
     assert!(!without.has(SECRET) && !without.has("sum(paid.values())"));
     let lesson = without.lesson("60-mine");
     let code = lesson.code.unwrap();
@@ -649,12 +673,12 @@ fn without_solutions_no_file_has_one() {
 
 #[test]
 fn without_solutions_a_goal_keeps_only_its_written_hints() {
-    let here = course("goal-solutions");
-    fs::remove_dir_all(here.0.join("lessons")).unwrap();
-    crate::goals::add_lessons(&here);
+    let scratch = course("goal-solutions");
+    fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
+    crate::goals::add_lessons(&scratch);
     let goals = |option: &str| -> Vec<Goal> {
-        succeeds(here.call(&format!("{SITE} --only 01-leader {option}")));
-        postcard::from_bytes(Published::read(&here).versioned("course/01-leader.goals.bin"))
+        succeeds(scratch.call(&format!("{SITE} --only 01-leader {option}")));
+        postcard::from_bytes(Published::read(&scratch).versioned("course/01-leader.goals.bin"))
             .unwrap()
     };
     let mut expected = goals("");
@@ -670,46 +694,46 @@ fn without_solutions_a_goal_keeps_only_its_written_hints() {
 
 #[test]
 fn the_site_and_the_printouts_show_options_in_one_order() {
-    let here = course("option-order");
+    let scratch = course("option-order");
     let file = "lessons/60-mine/lesson.toml";
     let written = ["tiny", "small", "large", "huge"];
     let question = format!("options = {written:?}\nanswer = \"tiny\"\n");
     edit(
-        &here,
+        &scratch,
         file,
         "options = [\"10\", \"20\"]\nanswer = \"20\"\n",
         &question,
     );
-    let shown = || {
-        succeeds(here.call(SITE));
-        let step = Published::read(&here).lesson("60-mine").steps.remove(0);
+    let displayed_options = || {
+        succeeds(scratch.call(SITE));
+        let step = Published::read(&scratch).lesson("60-mine").steps.remove(0);
         assert_eq!(step.right(), Some("tiny"));
-        let worksheet = succeeds(here.call("handout 60-mine")).out;
+        let worksheet = succeeds(scratch.call("handout 60-mine")).out;
         assert!(worksheet.contains(&step.options.join("</li><li>")));
-        let storyboard = succeeds(here.call("storyboard 60-mine")).out;
+        let storyboard = succeeds(scratch.call("storyboard 60-mine")).out;
         assert!(storyboard.contains(&step.options.join(" ] [ ")));
         assert!(
-            succeeds(here.call("handout 60-mine --key"))
+            succeeds(scratch.call("handout 60-mine --key"))
                 .out
                 .contains("Answer: tiny")
         );
         step.options
     };
-    assert_ne!(shown(), written);
+    assert_ne!(displayed_options(), written);
     edit(
-        &here,
+        &scratch,
         file,
         &question,
         &format!("{question}shuffle = false\n"),
     );
-    assert_eq!(shown(), written);
+    assert_eq!(displayed_options(), written);
 }
 
 #[test]
 fn a_sites_search_has_the_built_in_keywords() {
-    let here = course("keywords");
-    succeeds(here.call(SITE));
-    let site = Published::read(&here);
+    let scratch = course("keywords");
+    succeeds(scratch.call(SITE));
+    let site = Published::read(&scratch);
     let corpus: Corpus = postcard::from_bytes(site.versioned("course/search.bin")).unwrap();
     assert_eq!(
         Index::new(&corpus).term("Jepsen").unwrap().name,
@@ -719,11 +743,11 @@ fn a_sites_search_has_the_built_in_keywords() {
 
 #[test]
 fn a_site_without_solutions_keeps_a_protocol_and_its_starter() {
-    let here = course("protocol-site");
-    succeeds(here.call("new ring --protocol"));
-    succeeds(here.call(&format!("{SITE} --only 61-ring --no-solutions")));
-    let site = Published::read(&here);
-    let file = |name: &str| here.read(&format!("lessons/61-ring/{name}"));
+    let scratch = course("protocol-site");
+    succeeds(scratch.call("new ring --protocol"));
+    succeeds(scratch.call(&format!("{SITE} --only 61-ring --no-solutions")));
+    let site = Published::read(&scratch);
+    let file = |name: &str| scratch.read(&format!("lessons/61-ring/{name}"));
     let lesson = site.lesson("61-ring");
     assert_eq!(lesson.protocol(), file("protocol.py"));
     assert_eq!(lesson.code.unwrap().starter, file("starter.py"));
@@ -733,59 +757,59 @@ fn a_site_without_solutions_keeps_a_protocol_and_its_starter() {
 
 #[test]
 fn a_second_run_replaces_the_site_and_nothing_else() {
-    let here = course("output");
-    here.write("public/index.html", "my home page");
+    let scratch = course("output");
+    scratch.write("public/index.html", "my home page");
     fails(
-        here.call(SITE),
+        scratch.call(SITE),
         1,
         "index.html was not written by Faultline",
     );
-    assert_eq!(fs::read_dir(here.0.join("public")).unwrap().count(), 1);
+    assert_eq!(fs::read_dir(scratch.0.join("public")).unwrap().count(), 1);
     fs::rename(
-        here.0.join("public/index.html"),
-        here.0.join("public/home.html"),
+        scratch.0.join("public/index.html"),
+        scratch.0.join("public/home.html"),
     )
     .unwrap();
 
-    succeeds(here.call(SITE));
-    let first = Published::read(&here);
-    succeeds(here.call(SITE));
-    assert_eq!(Published::read(&here).files, first.files);
+    succeeds(scratch.call(SITE));
+    let first = Published::read(&scratch);
+    succeeds(scratch.call(SITE));
+    assert_eq!(Published::read(&scratch).files, first.files);
     let notes = format!("{}/notes.txt", first.version);
-    here.write(&format!("public/{notes}"), "mine");
+    scratch.write(&format!("public/{notes}"), "mine");
     // A published site serves as a page too.
-    succeeds(here.call("site --page public --out again --only 01-nodes"));
-    assert!(!here.read("again/index.html").contains(&first.version));
+    succeeds(scratch.call("site --page public --out again --only 01-nodes"));
+    assert!(!scratch.read("again/index.html").contains(&first.version));
 
-    succeeds(here.call(&format!("{SITE} --title Other")));
-    let second = Published::read(&here);
+    succeeds(scratch.call(&format!("{SITE} --title Other")));
+    let second = Published::read(&scratch);
     let old = second
         .files
         .keys()
         .filter(|name| name.starts_with(&first.version));
-    assert!(old.eq([&notes]) && here.read("public/home.html") == "my home page");
+    assert!(old.eq([&notes]) && scratch.read("public/home.html") == "my home page");
 
-    fs::create_dir(here.0.join("empty")).unwrap();
+    fs::create_dir(scratch.0.join("empty")).unwrap();
     fails(
-        here.call(&format!("{SITE} --lessons empty")),
+        scratch.call(&format!("{SITE} --lessons empty")),
         1,
         "the course has no lessons",
     );
     fails(
-        here.call(&format!("{SITE} --lessons lessons/60-mine")),
+        scratch.call(&format!("{SITE} --lessons lessons/60-mine")),
         2,
         "one lesson's folder",
     );
-    here.write("public/sw.js", "edited");
-    fails(here.call(SITE), 1, "sw.js has been changed");
+    scratch.write("public/sw.js", "edited");
+    fails(scratch.call(SITE), 1, "sw.js has been changed");
     fails(
-        here.call("site --page page --out lessons/public"),
+        scratch.call("site --page page --out lessons/public"),
         2,
         "inside the lessons folder",
     );
-    fails(here.call("site --page lessons --out x"), 2, "index.html");
+    fails(scratch.call("site --page lessons --out x"), 2, "index.html");
     fails(
-        here.call(&format!("{SITE} --only 60-mien")),
+        scratch.call(&format!("{SITE} --only 60-mien")),
         2,
         "did you mean \"60-mine\"",
     );
@@ -793,10 +817,11 @@ fn a_second_run_replaces_the_site_and_nothing_else() {
 
 #[test]
 fn a_playground_loses_only_the_scenarios_that_solve_a_published_exercise() {
-    let here = course("playground");
+    let scratch = course("playground");
     let programs = |lesson: &str| -> Vec<Option<String>> {
-        succeeds(here.call(&format!("{SITE} --no-solutions --only {lesson}")));
-        postcard::from_bytes(Published::read(&here).versioned("course/lab.programs.bin")).unwrap()
+        succeeds(scratch.call(&format!("{SITE} --no-solutions --only {lesson}")));
+        postcard::from_bytes(Published::read(&scratch).versioned("course/lab.programs.bin"))
+            .unwrap()
     };
     let all = programs("60-mine");
     assert!(all.iter().all(Option::is_some));
@@ -810,35 +835,35 @@ fn a_playground_loses_only_the_scenarios_that_solve_a_published_exercise() {
 
 #[test]
 fn a_program_that_raises_is_reported_unless_it_is_the_learners_to_finish() {
-    let here = course("raises");
-    let more = "button = 'Show'\ndo = { code = 'solution.py', set = { nodes = 2 } }\n\
+    let scratch = course("raises");
+    let extra_steps = "button = 'Show'\ndo = { code = 'solution.py', set = { nodes = 2 } }\n\
                 [[steps]]\nid = 'end'";
     let toml = "lessons/60-mine/lesson.toml";
-    here.write(toml, here.read(toml) + more);
+    scratch.write(toml, scratch.read(toml) + extra_steps);
     edit(
-        &here,
+        &scratch,
         "lessons/60-mine/lesson.md",
         "## Recap",
         "## End. {#end}\n\nDone.\n\n## Recap",
     );
     // The starter has no handler for this.
     edit(
-        &here,
+        &scratch,
         toml,
         "{ from = \"3s\" }",
         "{ from = '3s', commands = ['tell n1 audit'] }",
     );
     let solution = "lessons/60-mine/solution.py";
-    here.write(
+    scratch.write(
         solution,
-        here.read(solution) + "\n    def on_audit(self, msg):\n        pass\n",
+        scratch.read(solution) + "\n    def on_audit(self, msg):\n        pass\n",
     );
-    assert_eq!(succeeds(here.call(SITE)).err, "");
-    assert!(Published::read(&here).tapes().len() >= 4);
+    assert_eq!(succeeds(scratch.call(SITE)).err, "");
+    assert!(Published::read(&scratch).tapes().len() >= 4);
 
-    edit(&here, solution, "pass", "1 / 0");
+    edit(&scratch, solution, "pass", "1 / 0");
     assert!(
-        succeeds(here.call(SITE))
+        succeeds(scratch.call(SITE))
             .err
             .contains("a step of 60-mine fails")
     );
@@ -850,13 +875,13 @@ struct Server {
 }
 
 impl Server {
-    fn start(here: &Scratch, options: &str) -> Self {
+    fn start(scratch: &Scratch, options: &str) -> Self {
         let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
         command
             .args(["serve", "--port", "0"])
             .args(options.split(' '))
-            .env("XDG_CACHE_HOME", here.0.join("cache"))
-            .current_dir(&here.0);
+            .env("XDG_CACHE_HOME", scratch.0.join("cache"))
+            .current_dir(&scratch.0);
         let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
         let child = child.unwrap();
         let address = String::new();
@@ -907,14 +932,14 @@ impl Drop for Server {
 /// A release archive and a checkout's `dist` both hold such a published page.
 #[test]
 fn the_preview_uses_the_tapes_and_articles_of_a_published_page() {
-    let here = course("carried");
-    here.write("page/app.bin", "The compressed program.");
-    succeeds(here.call(&format!("{SITE} --url https://example.edu/")));
-    let site = Published::read(&here);
+    let scratch = course("carried");
+    scratch.write("page/app.bin", "The compressed program.");
+    succeeds(scratch.call(&format!("{SITE} --url https://example.edu/")));
+    let site = Published::read(&scratch);
     // The server caches every tape or article that it makes, so no cache means that it made none.
-    let has_made_anything = || here.0.join("cache").exists();
+    let has_made_anything = || scratch.0.join("cache").exists();
     let preview = |page: &str| {
-        let server = Server::start(&here, &format!("--page {page}"));
+        let server = Server::start(&scratch, &format!("--page {page}"));
         server.wait_for("/", "<title>Distributed systems");
         for (name, content) in site.files.iter().filter(|(name, _)| name.ends_with(".bin")) {
             let target = format!("/{}", name.replace(&site.version, "preview"));
@@ -926,16 +951,16 @@ fn the_preview_uses_the_tapes_and_articles_of_a_published_page() {
         let (_, page) = article.split_once("<html").unwrap();
         page.split_once("live.js").unwrap().0.to_owned()
     };
-    let carried = preview("public");
+    let from_published_page = preview("public");
     assert!(!has_made_anything());
-    assert_eq!(carried, preview("page"));
+    assert_eq!(from_published_page, preview("page"));
     assert!(has_made_anything());
 }
 
 #[test]
 fn the_preview_follows_edits_and_survives_mistakes() {
-    let here = course("serve");
-    let server = Server::start(&here, "--page page");
+    let scratch = course("serve");
+    let server = Server::start(&scratch, "--page page");
     let get = |target: &str| server.get(target);
     let wait_for = |target: &str, text: &str| server.wait_for(target, text);
     wait_for("/", "<title>Distributed systems");
@@ -948,39 +973,39 @@ fn the_preview_follows_edits_and_survives_mistakes() {
     }
 
     let toml = "lessons/60-mine/lesson.toml";
-    edit(&here, toml, "minutes", "minuets");
+    edit(&scratch, toml, "minutes", "minuets");
     wait_for("/news?0", "unknown field `minuets`");
     assert!(get("/preview/course/titles.json").contains("\"Mine\""));
-    let fixed = here
+    let fixed = scratch
         .read(toml)
         .replace("minuets", "minutes")
         .replace("Mine", "Edited");
-    // This compiles, and only the lint finds it.
-    here.write(toml, fixed.replace("value = 20", "value = 21"));
+    // This mistake compiles, so only lint finds it.
+    scratch.write(toml, fixed.replace("value = 20", "value = 21"));
     wait_for("/preview/course/titles.json", "\"Edited\"");
     wait_for("/read/60-mine/", "<title>Edited");
     assert!(get("/read/60-mine/").contains("src=\"../../live.js"));
     wait_for("/news?0", "this check fails");
-    here.write(toml, fixed);
+    scratch.write(toml, fixed);
     wait_for("/news?0", "\"message\":\"\"");
 }
 
 #[test]
 fn built_in_numbers_and_protocol_names_never_break_a_course() {
-    let here = Scratch::new("clashes");
-    succeeds(here.call("new 45-mine"));
-    succeeds(here.call("new leases --protocol"));
+    let scratch = Scratch::new("clashes");
+    succeeds(scratch.call("new 45-mine"));
+    succeeds(scratch.call("new leases --protocol"));
     edit(
-        &here,
+        &scratch,
         "lessons/course.toml",
         "\ninclude = [",
         "\ninclude = [\"all\", ",
     );
 
-    let own = succeeds(here.call("list leases")).out;
-    assert!(own.contains("received the token"), "{own}");
-    let included = succeeds(here.call("run 45-leases")).out;
+    let listing = succeeds(scratch.call("list leases")).out;
+    assert!(listing.contains("received the token"), "{listing}");
+    let included = succeeds(scratch.call("run 45-leases")).out;
     assert!(included.contains("no_stale_write"), "{included}");
-    succeeds(here.call("list built-in-leases"));
-    assert!(succeeds(here.call("new paxos")).out.contains("61-paxos"));
+    succeeds(scratch.call("list built-in-leases"));
+    assert!(succeeds(scratch.call("new paxos")).out.contains("61-paxos"));
 }

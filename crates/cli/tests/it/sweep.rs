@@ -1,4 +1,4 @@
-//! `faultline sweep`.
+//! Tests of `faultline sweep`: its results, output formats and errors.
 
 use serde_json::{Value, json};
 
@@ -10,7 +10,7 @@ const BALANCE: &str =
 
 /// Splits a line into arguments at spaces for `call`. A tilde stands for a space within an
 /// argument.
-fn with<R>(line: &str, call: impl FnOnce(&[&str]) -> R) -> R {
+fn with_args<R>(line: &str, call: impl FnOnce(&[&str]) -> R) -> R {
     let words: Vec<_> = line
         .split_whitespace()
         .map(|word| word.replace('~', " "))
@@ -19,7 +19,7 @@ fn with<R>(line: &str, call: impl FnOnce(&[&str]) -> R) -> R {
 }
 
 fn json(line: &str) -> Value {
-    with(&format!("{line} --format json"), json_of)
+    with_args(&format!("{line} --format json"), json_of)
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn every_format_has_the_points() {
         ("--format svg", format!("Simulated: {first:.2} at 1,")),
         ("--link", "#/sharding?sweep=3.".to_owned()),
     ] {
-        with(&format!("{BALANCE} {flags}"), |args| {
+        with_args(&format!("{BALANCE} {flags}"), |args| {
             check(args, Expect::Text(&[&text]))
         });
     }
@@ -93,7 +93,7 @@ fn a_second_parameter_makes_lines_and_a_missing_metric_a_gap() {
         "2,off,",
         "3,off,1",
     ];
-    assert_eq!(Vec::from_iter(with(line, stdout).lines()), rows);
+    assert_eq!(Vec::from_iter(with_args(line, stdout).lines()), rows);
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn a_lessons_panes_are_lines_unless_their_difference_is_varied() {
 
 #[test]
 fn mistakes_are_refused_in_one_line() {
-    for (flags, words) in [
+    for (flags, expected_text) in [
         ("", "--vary NAME=VALUES is required"),
         ("--vary node=1,2", "did you mean \"nodes\""),
         ("--vary nodes", "name=values"),
@@ -157,8 +157,8 @@ fn mistakes_are_refused_in_one_line() {
         } else {
             "--metric keys_moved"
         };
-        with(&format!("sweep sharding {flags} {metric}"), |args| {
-            check(args, Expect::Refused(&[words]))
+        with_args(&format!("sweep sharding {flags} {metric}"), |args| {
+            check(args, Expect::Refused(&[expected_text]))
         });
     }
     check(
@@ -174,7 +174,7 @@ fn a_steps_chart_is_in_the_storyboard_and_the_key_but_not_the_worksheet() {
         ("handout --key", true),
         ("handout", false),
     ] {
-        let page = with(&format!("{command} 05-sharding {COURSE}"), stdout);
+        let page = with_args(&format!("{command} 05-sharding {COURSE}"), stdout);
         assert_eq!(
             page.contains("Dashes show the theory"),
             has_chart,

@@ -20,7 +20,8 @@ pub struct Trials {
 }
 
 impl Trials {
-    /// `test` keeps the folders of a system's tests apart.
+    /// Creates a scratch folder for one test of `system`. The name `test` keeps it apart from those
+    /// of the system's other tests.
     pub fn new(system: &'static str, test: &str) -> Self {
         let scratch = Scratch::new(&format!("{system}-{test}"));
         Self { system, scratch }

@@ -32,18 +32,18 @@ fn five_copies_at_30_percent_loss_fail_243_times_in_100_000() {
         let timeline = drops.collect::<Vec<_>>().join("; ");
         trials.run("--set problem=copies --set messages=5", &timeline)["metrics"]["attackers"] != 2
     };
-    let chance = |lost: u32| 3_u32.pow(lost.count_ones()) * 7_u32.pow(5 - lost.count_ones());
+    let weight = |lost: u32| 3_u32.pow(lost.count_ones()) * 7_u32.pow(5 - lost.count_ones());
     // By default, only the patterns in which at most one copy arrives.
     let arrivals = faultline_testing::seeds(1, 5).count();
     let patterns = (0..32_u32).filter(|lost| lost.count_ones() as usize + arrivals >= 5);
     assert_eq!(
-        patterns.filter(leaves_a_alone).map(chance).sum::<u32>(),
+        patterns.filter(leaves_a_alone).map(weight).sum::<u32>(),
         243
     );
 }
 
 #[test]
-fn the_search_beats_everything_but_consensus_with_growing_timeouts() {
+fn the_search_breaks_everything_but_consensus_with_growing_timeouts() {
     let trials = Trials::new("two-generals", "search");
     trials.assert_breaks("attack_together", "--faults loss");
     trials.assert_breaks("accuracy", "--set problem=detector --faults latency");

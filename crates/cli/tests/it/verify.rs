@@ -128,10 +128,10 @@ fn mistakes_in_the_file_are_reported_with_their_line() {
     ] {
         files.insert("01-ids/tests.toml".to_owned(), TESTS.replace(old, new));
         let problems = compile(&files).expect_err(new);
-        let is_it = |found: &faultline_course::Diagnostic| {
+        let is_expected = |found: &faultline_course::Diagnostic| {
             found.line == line && found.message.contains(problem)
         };
-        assert!(problems.iter().any(is_it), "{new}: {problems:?}");
+        assert!(problems.iter().any(is_expected), "{new}: {problems:?}");
     }
 }
 
@@ -212,13 +212,13 @@ fn every_suite_with_a_nemesis_also_has_a_long_wait_for_a_fault_or_repair() {
             }
         }
         // Raft's timeouts are a fraction of a second.
-        let least = if suite.lesson == "40-own-store" {
+        let min_seconds = if suite.lesson == "40-own-store" {
             5
         } else {
             20
         };
         assert!(
-            longest >= least,
+            longest >= min_seconds,
             "{}, step {}: {longest} s",
             suite.lesson,
             suite.step
@@ -226,7 +226,7 @@ fn every_suite_with_a_nemesis_also_has_a_long_wait_for_a_fault_or_repair() {
     }
 }
 
-/// `cargo xtask test verify` does this for the whole course.
+/// Checks one lesson only. `cargo xtask test verify` checks the whole course.
 #[test]
 fn a_suite_of_the_course_catches_its_mutants() {
     let reply = call(root(), &["verify", "31-echo", "--mutants"], b"");

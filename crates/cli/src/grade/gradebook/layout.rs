@@ -16,7 +16,7 @@ pub struct Layout {
     /// The column of the platform's identifier.
     pub id: usize,
     /// How many columns at the start say who a student is.
-    pub identity: usize,
+    pub identity_columns: usize,
     /// The columns that may name a student's group.
     pub groups: Range<usize>,
     pub points: usize,
@@ -62,9 +62,13 @@ impl Layout {
             (options.column.as_deref()).is_none_or(|name| [heading(at), title, id].contains(&name))
         });
         let [(points, _)] = chosen.collect::<Vec<_>>()[..] else {
-            return Err(choose("--column", assignments.map(|(at, _)| heading(at))));
+            return Err(choose_column_message(
+                "--column",
+                assignments.map(|(at, _)| heading(at)),
+            ));
         };
-        let (max_points, decimal_mark) = maximum("Points Possible", &possible[points].text)?;
+        let (max_points, decimal_mark) =
+            parse_max_points("Points Possible", &possible[points].text)?;
         Ok(Self {
             platform: Platform::Canvas,
             points_possible,
@@ -72,7 +76,7 @@ impl Layout {
                 .filter(|at| !rows[*at][id].text.is_empty())
                 .collect(),
             id,
-            identity: section,
+            identity_columns: section,
             groups: 0..0,
             points,
             feedback: None,
@@ -83,19 +87,22 @@ impl Layout {
 
     fn moodle(sheet: &Sheet, options: &Options) -> Result<Self, String> {
         let rows = &sheet.rows;
-        let from = |first| rows[0].iter().skip(first).map(|cell| &*cell.text);
+        let headings_from = |first| rows[0].iter().skip(first).map(|cell| &*cell.text);
         let points = column(sheet, options.column.as_deref().unwrap_or("Grade"))
             .filter(|at| (2..rows[0].len() - 1).contains(at))
-            .ok_or_else(|| choose("--column", from(2)))?;
+            .ok_or_else(|| choose_column_message("--column", headings_from(2)))?;
         let heading = options.feedback_column.as_deref();
         let feedback = column(sheet, heading.unwrap_or("Feedback comments"));
         let feedback = feedback.filter(|at| *at > points + 1);
         if heading.is_some() && feedback.is_none() {
-            return Err(choose("--feedback-column", from(points + 2)));
+            return Err(choose_column_message(
+                "--feedback-column",
+                headings_from(points + 2),
+            ));
         }
         // The maximum grade, or else a scale, follows the grade.
         let (max_points, decimal_mark) =
-            maximum(&rows[0][points + 1].text, &rows[1][points + 1].text)?;
+            parse_max_points(&rows[0][points + 1].text, &rows[1][points + 1].text)?;
         if rows[1..]
             .iter()
             .any(|row| number(&row[points + 1].text) != Some(max_points))
@@ -116,7 +123,7 @@ impl Layout {
             points_possible: None,
             students: (1..rows.len()).collect(),
             id: 0,
-            identity: column(sheet, "Status").unwrap_or(points),
+            identity_columns: column(sheet, "Status").unwrap_or(points),
             groups,
             points,
             feedback,
@@ -135,7 +142,7 @@ impl Layout {
     /// Moodle's worksheet covers only one assignment, so it keeps them all.
     pub fn columns_to_import(&self, sheet: &Sheet) -> Vec<usize> {
         match self.platform {
-            Platform::Canvas => (0..=self.identity).chain([self.points]).collect(),
+            Platform::Canvas => (0..=self.identity_columns).chain([self.points]).collect(),
             Platform::Moodle => (0..sheet.rows[0].len()).collect(),
         }
     }
@@ -171,7 +178,7 @@ fn is_reformatted(id: &str) -> bool {
 }
 
 /// The full marks, and the decimal mark with which they are written.
-fn maximum(heading: &str, text: &str) -> Result<(f64, &'static str), String> {
+fn parse_max_points(heading: &str, text: &str) -> Result<(f64, &'static str), String> {
     let points = number(text).filter(|points| *points > 0.0 && points.is_finite());
     let points = points.ok_or_else(|| {
         format!("{heading} is {text:?}, but the assignment must be worth a number of points")
@@ -186,7 +193,7 @@ pub fn column(sheet: &Sheet, heading: &str) -> Option<usize> {
         .position(|cell| cell.text.eq_ignore_ascii_case(heading))
 }
 
-fn choose<'a>(option: &str, headings: impl Iterator<Item = &'a str>) -> String {
+fn choose_column_message<'a>(option: &str, headings: impl Iterator<Item = &'a str>) -> String {
     let headings: Vec<_> = headings.map(|heading| format!("{heading:?}")).collect();
     if headings.is_empty() {
         format!("it has no column that {option} could name")

@@ -6,22 +6,22 @@ use unicode_normalization::char::is_combining_mark;
 use super::Gradebook;
 use super::layout::digits_at_end;
 use super::sheet::Cell;
-use crate::grade::owner::{Owner, Platform, is_short};
+use crate::grade::owner::{Owner, Platform, is_short_id};
 
 /// Rows of the sheet, or why none was chosen.
 type Rows = Result<Vec<usize>, &'static str>;
-type Test<'a> = &'a dyn Fn(&[Cell]) -> bool;
+type RowFilter<'a> = &'a dyn Fn(&[Cell]) -> bool;
 
-const NOBODY: &str = "matches no student in the gradebook";
-const SEVERAL: &str = "matches several students or groups, so no points were entered";
+const NO_MATCH: &str = "matches no student in the gradebook";
+const SEVERAL_MATCHES: &str = "matches several students or groups, so no points were entered";
 
 impl Gradebook {
     /// The row of a student, or the rows of a group's members.
     pub(super) fn rows_of(&self, owner: &Owner) -> Rows {
         match owner.platform {
-            _ if owner.name.is_empty() && owner.id.is_none() => Err(NOBODY),
+            _ if owner.name.is_empty() && owner.id.is_none() => Err(NO_MATCH),
             None => self.rows_by_name(&owner.name),
-            Some(platform) if platform != self.layout.platform => Err(NOBODY),
+            Some(platform) if platform != self.layout.platform => Err(NO_MATCH),
             Some(Platform::Canvas) => self.rows_in_canvas(owner),
             Some(Platform::Moodle) => self.rows_in_moodle(owner),
         }
@@ -41,30 +41,34 @@ impl Gradebook {
             words.sort();
             words
         };
-        let exact = folded(name);
+        let exact = case_folded(name);
         let in_any_order = sorted(name);
-        let identity = ..self.layout.identity;
-        self.only(&[
-            &|row| row[identity].iter().any(|cell| folded(&cell.text) == exact),
+        let identity_columns = ..self.layout.identity_columns;
+        self.single_match(&[
+            &|row| {
+                row[identity_columns]
+                    .iter()
+                    .any(|cell| case_folded(&cell.text) == exact)
+            },
             &|row| !in_any_order.is_empty() && sorted(&self.full_name(row)) == in_any_order,
         ])
     }
 
     fn rows_in_canvas(&self, owner: &Owner) -> Rows {
-        let has =
+        let has_id =
             |row: &[Cell], id: &Option<String>| id.as_ref() == Some(&row[self.layout.id].text);
-        let rows = self.only(&[
-            &|row| has(row, &owner.id) && self.is_named_after(row, owner),
-            &|row| has(row, &owner.id) || has(row, &owner.other_id),
+        let rows = self.single_match(&[
+            &|row| has_id(row, &owner.id) && self.is_named_after(row, owner),
+            &|row| has_id(row, &owner.id) || has_id(row, &owner.other_id),
         ])?;
         // `ann_2_10_final.py` must not give its points to whoever has the ID 2.
         let row = &self.sheet.rows[rows[0]];
-        let name = folded(&owner.name);
+        let name = case_folded(&owner.name);
         let listed = words(&self.full_name(row));
-        let is_coincidence = is_short(&row[self.layout.id].text)
+        let is_coincidence = is_short_id(&row[self.layout.id].text)
             && (listed.is_empty() || !listed.iter().all(|word| name.contains(word)));
         if is_coincidence {
-            Err(NOBODY)
+            Err(NO_MATCH)
         } else {
             Ok(rows)
         }
@@ -73,52 +77,54 @@ impl Gradebook {
     /// Finds the rows for a Moodle hand-in. A group's number may also be some participant's, so the
     /// name must match as well as the number.
     fn rows_in_moodle(&self, owner: &Owner) -> Rows {
-        let participant = |agrees: &dyn Fn(&str) -> bool| {
-            self.only(&[&|row| {
+        let participant = |name_matches: &dyn Fn(&str) -> bool| {
+            self.single_match(&[&|row| {
                 let id = &row[self.layout.id].text;
                 let number = digits_at_end(id);
                 Some(number) == owner.id.as_deref()
-                    && (agrees(id.trim_end_matches(number)) || agrees(&self.full_name(row)))
+                    && (name_matches(id.trim_end_matches(number))
+                        || name_matches(&self.full_name(row)))
             }])
         };
         let name = as_file_name(&owner.name);
         let given = words(&owner.name);
         // Older versions put the group before a member's name, and some sites add a login.
-        let is_within = |listed: &str| {
+        let is_part_of_name = |listed: &str| {
             let listed = words(listed);
             !listed.is_empty() && listed.iter().all(|word| given.contains(word))
         };
         participant(&|listed| as_file_name(listed) == name).or_else(|_| {
-            self.members(&owner.name, with_gaps)
+            self.members(&owner.name, as_zip_name)
                 .or_else(|| self.members(&owner.name, as_file_name))
-                .unwrap_or_else(|| participant(&is_within))
+                .unwrap_or_else(|| participant(&is_part_of_name))
         })
     }
 
     /// The rows of a group's members; none if no group has this name. Names are compared after
-    /// `form` has normalised them.
-    fn members(&self, name: &str, form: fn(&str) -> String) -> Option<Rows> {
-        let name = form(name);
+    /// `normalise` has normalised them.
+    fn members(&self, name: &str, normalise: fn(&str) -> String) -> Option<Rows> {
+        let name = normalise(name);
         self.layout.groups.clone().find_map(|column| {
-            let rows = self.matching(&|row| !name.is_empty() && form(&row[column].text) == name);
+            let rows =
+                self.matching(&|row| !name.is_empty() && normalise(&row[column].text) == name);
             let group = |row: &usize| &self.sheet.rows[*row][column].text;
             let first = group(rows.first()?);
             let is_one_group = rows.iter().all(|row| group(row) == first);
-            Some(is_one_group.then_some(rows).ok_or(SEVERAL))
+            Some(is_one_group.then_some(rows).ok_or(SEVERAL_MATCHES))
         })
     }
 
-    /// Applies the tests in order until one matches any student, and returns that student. It is an
-    /// error if it matches several.
-    fn only(&self, tests: &[Test]) -> Rows {
-        let mut found = tests.iter().map(|test| self.matching(test));
-        let rows = found.find(|rows| !rows.is_empty()).ok_or(NOBODY)?;
-        (rows.len() == 1).then_some(rows).ok_or(SEVERAL)
+    /// Applies the filters in order until one matches any student, and returns that student. It is
+    /// an error if that filter matches several.
+    fn single_match(&self, filters: &[RowFilter]) -> Rows {
+        let mut found = filters.iter().map(|predicate| self.matching(predicate));
+        let rows = found.find(|rows| !rows.is_empty()).ok_or(NO_MATCH)?;
+        (rows.len() == 1).then_some(rows).ok_or(SEVERAL_MATCHES)
     }
 
-    fn matching(&self, test: Test) -> Vec<usize> {
+    fn matching(&self, predicate: RowFilter) -> Vec<usize> {
         let rows = self.layout.students.iter().copied();
-        rows.filter(|at| test(&self.sheet.rows[*at])).collect()
+        rows.filter(|at| predicate(&self.sheet.rows[*at])).collect()
     }
 
     fn full_name(&self, row: &[Cell]) -> String {
@@ -134,13 +140,13 @@ impl Gradebook {
 
 /// Normalises a name for comparison. Unpacking on macOS can separate accents from their letters,
 /// and Canvas's lower case has no final sigma.
-fn folded(name: &str) -> String {
+fn case_folded(name: &str) -> String {
     name.to_lowercase().replace('ς', "σ").nfc().collect()
 }
 
 /// The parts of a name, without case. Canvas keeps only these characters in a file's name.
 fn words(name: &str) -> Vec<String> {
-    let name = folded(name).replace(['\'', '’'], "");
+    let name = case_folded(name).replace(['\'', '’'], "");
     let words = name.split(|c: char| !c.is_alphanumeric() && !is_combining_mark(c));
     words
         .filter(|word| !word.is_empty())
@@ -152,7 +158,7 @@ fn words(name: &str) -> Vec<String> {
 ///
 /// Moodle's `PARAM_FILE` drops control characters and some signs, among them the first of an HTML
 /// entity, and its zip library then turns `*` and `?` into underscores.
-fn with_gaps(name: &str) -> String {
+fn as_zip_name(name: &str) -> String {
     let is_kept = |c: &char| !c.is_control() && !"&<>\"`|':\\/".contains(*c);
     let without = |name: String, entity: &str| name.replace(entity, "");
     let entities = ["amp;", "lt;", "gt;", "quot;", "#039;"];
@@ -161,8 +167,8 @@ fn with_gaps(name: &str) -> String {
     name.nfc().filter(is_kept).collect()
 }
 
-/// Like `with_gaps`, but with all spaces removed, because sites and unpacking programs treat them
+/// Like `as_zip_name`, but with all spaces removed, because sites and unpacking programs treat them
 /// differently.
 fn as_file_name(name: &str) -> String {
-    with_gaps(name).split_whitespace().collect()
+    as_zip_name(name).split_whitespace().collect()
 }

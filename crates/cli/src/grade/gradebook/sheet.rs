@@ -9,7 +9,7 @@ use faultline_systems::text::{excerpt, pluralise};
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
 pub struct Cell {
-    /// Without quotes or surrounding space.
+    /// The cell's value, without quotes or surrounding space.
     pub text: String,
     span: Range<usize>,
 }
@@ -30,7 +30,7 @@ impl Sheet {
         let delimiter = source.bytes().find(|byte| b",;\t".contains(byte));
         let delimiter = delimiter.unwrap_or(b',');
         let sheet = Self {
-            rows: rows(&source, delimiter),
+            rows: parse_rows(&source, delimiter),
             delimiter: delimiter.into(),
             source,
         };
@@ -118,7 +118,7 @@ fn quoted(text: &str) -> String {
     }
 }
 
-fn rows(source: &str, delimiter: u8) -> Vec<Vec<Cell>> {
+fn parse_rows(source: &str, delimiter: u8) -> Vec<Vec<Cell>> {
     let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
     let mut rows = Vec::new();
     let mut row = Vec::<Cell>::new();
@@ -165,14 +165,16 @@ mod tests {
                 left /= options.len();
                 picked
             };
-            let mark = pick(&["", "\u{feff}"]);
-            let gap = pick(&[",", ";", "\t"]);
+            let bom = pick(&["", "\u{feff}"]);
+            let separator = pick(&[",", ";", "\t"]);
             let newline = pick(&["\n", "\r\n", "\r"]);
             let end = pick(&["", newline]);
             let second = pick(&cells);
             let third = pick(&cells);
             let file = |second: &str, third: &str| {
-                format!("{mark}\"A\"{gap}B{gap}C{newline}x{gap}{second}{gap}{third}{end}")
+                format!(
+                    "{bom}\"A\"{separator}B{separator}C{newline}x{separator}{second}{separator}{third}{end}"
+                )
             };
             let sheet = Sheet::read(file(second, third)).unwrap();
             let edited = |column, text: &str| sheet.edited(&[((1, column), text.into())].into());
@@ -181,7 +183,7 @@ mod tests {
             assert_eq!(edited(2, "7,5\""), file(second, "\"7,5\"\"\""));
             assert_eq!(
                 sheet.excerpt(&[0, 1].into(), &[0, 2], &[((1, 1), "7".into())].into()),
-                format!("{mark}\"A\"{gap}C{newline}x{gap}{third}{newline}")
+                format!("{bom}\"A\"{separator}C{newline}x{separator}{third}{newline}")
             );
         }
     }

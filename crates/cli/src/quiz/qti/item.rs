@@ -6,8 +6,8 @@ use crate::quiz::markup::{self, paragraph};
 use crate::quiz::pool::Item;
 
 /// The names of the feedback blocks, from which Canvas tells when to show each.
-const ALWAYS: &str = "general_fb";
-const IF_WRONG: &str = "general_incorrect_fb";
+const GENERAL_FEEDBACK: &str = "general_fb";
+const INCORRECT_FEEDBACK: &str = "general_incorrect_fb";
 
 /// The parts that differ between a number and a choice.
 struct Response {
@@ -18,17 +18,17 @@ struct Response {
     feedback: String,
 }
 
-/// `picture` is a path in the package.
+/// The XML of one question. `picture` is the path of its image in the package.
 pub fn write(item: &Item, id: &str, title: &str, picture: &str) -> String {
     let Response {
         question_type,
         input,
         marking,
-        feedback: on_mistakes,
+        feedback: mistake_feedback,
     } = if item.unit.is_some() {
-        number(item)
+        numeric_response(item)
     } else {
-        choice(item)
+        choice_response(item)
     };
     let source = format!("%24IMS-CC-FILEBASE%24/{picture}");
     format!(
@@ -36,29 +36,29 @@ pub fn write(item: &Item, id: &str, title: &str, picture: &str) -> String {
          <itemmetadata><qtimetadata>{}{}</qtimetadata></itemmetadata>\n\
          <presentation>{}\n{input}</presentation>\n<resprocessing><outcomes>\
          <decvar maxvalue=\"100\" minvalue=\"0\" varname=\"SCORE\" vartype=\"Decimal\"/>\
-         </outcomes>\n{}{marking}</resprocessing>\n{}{on_mistakes}</item>\n",
+         </outcomes>\n{}{marking}</resprocessing>\n{}{mistake_feedback}</item>\n",
         escaped(title),
         field("question_type", question_type),
         field("points_possible", "1"),
         material(&markup::question(item, &source)),
-        show_if("<other/>", ALWAYS),
-        feedback(ALWAYS, &markup::solution(item))
+        show_if("<other/>", GENERAL_FEEDBACK),
+        feedback(GENERAL_FEEDBACK, &markup::solution(item))
     )
 }
 
 /// The response to a numeric question. Canvas gives full marks for every number that a condition
 /// names, whatever its score, so the usual mistakes cannot have conditions. They are listed
 /// together in the feedback on any wrong answer.
-fn number(item: &Item) -> Response {
-    let value = escaped(&item.right_option().value);
+fn numeric_response(item: &Item) -> Response {
+    let value = escaped(&item.correct_option().value);
     let is_right = format!(
         "<or>{}<and><vargte respident=\"response1\">{value}</vargte>\
          <varlte respident=\"response1\">{value}</varlte></and></or>",
         equals(&value)
     );
     let mistakes = item.options.iter().filter_map(|option| {
-        let (label, slip) = (&option.label, option.feedback.as_ref()?);
-        Some(paragraph(&format!("If you answered {label}:")) + &paragraph(slip))
+        let (label, explanation) = (&option.label, option.feedback.as_ref()?);
+        Some(paragraph(&format!("If you answered {label}:")) + &paragraph(explanation))
     });
     Response {
         question_type: "numerical_question",
@@ -66,20 +66,21 @@ fn number(item: &Item) -> Response {
                 <render_fib fibtype=\"Decimal\"><response_label ident=\"answer1\"/></render_fib>\
                 </response_str>"
             .to_owned(),
-        marking: score_if(&is_right) + &show_if("<other/>", IF_WRONG),
-        feedback: feedback(IF_WRONG, &mistakes.collect::<String>()),
+        marking: score_if(&is_right) + &show_if("<other/>", INCORRECT_FEEDBACK),
+        feedback: feedback(INCORRECT_FEEDBACK, &mistakes.collect::<String>()),
     }
 }
 
-fn choice(item: &Item) -> Response {
-    let (mut labels, mut marking, mut on_mistakes) = (String::new(), String::new(), String::new());
+fn choice_response(item: &Item) -> Response {
+    let (mut labels, mut marking, mut mistake_feedback) =
+        (String::new(), String::new(), String::new());
     for (option, id) in item.options.iter().zip(1_usize..) {
         let label = material(&paragraph(&option.label));
         labels += &format!("<response_label ident=\"{id}\">{label}</response_label>\n");
-        if let Some(slip) = &option.feedback {
+        if let Some(explanation) = &option.feedback {
             let name = format!("{id}_fb");
             marking += &show_if(&equals(&id.to_string()), &name);
-            on_mistakes += &feedback(&name, &paragraph(slip));
+            mistake_feedback += &feedback(&name, &paragraph(explanation));
         }
     }
     Response {
@@ -89,7 +90,7 @@ fn choice(item: &Item) -> Response {
              <render_choice>\n{labels}</render_choice></response_lid>"
         ),
         marking: marking + &score_if(&equals(&(item.answer + 1).to_string())),
-        feedback: on_mistakes,
+        feedback: mistake_feedback,
     }
 }
 

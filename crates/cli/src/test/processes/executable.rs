@@ -1,5 +1,5 @@
-//! Why a file will not run. The operating system's own errors rarely name the cause: a script with
-//! Windows line endings, for example, is reported as missing.
+//! Checking that a file can be run, and explaining why not. The operating system's own errors
+//! rarely name the cause: a script with Windows line endings, for example, is reported as missing.
 
 use std::env::consts::{ARCH, OS};
 use std::io;
@@ -45,7 +45,7 @@ impl Executable {
         command
     }
 
-    /// A possible reason why it did not start properly.
+    /// A possible reason why the program did not start properly.
     pub(super) fn caveat(&self) -> Option<String> {
         self.needs_shell.then(|| {
             format!(
@@ -62,7 +62,7 @@ impl Executable {
 
     fn check_contents(&self, head: &[u8]) -> Result<(), Mistake> {
         if let Some(platform) = foreign_platform(head) {
-            return Err(self.mistake(&format!("was built for {platform}"), rebuild()));
+            return Err(self.mistake(&format!("was built for {platform}"), rebuild_advice()));
         }
         let text = String::from_utf8_lossy(head);
         let name = quoted(&self.name);
@@ -143,12 +143,18 @@ impl Executable {
         Err(self.mistake(&problem, "Install it, or correct the #! line."))
     }
 
-    /// Explains why the operating system refused to start it.
+    /// Explains why the operating system refused to start the program.
     pub(super) fn explain(&self, error: &io::Error) -> Mistake {
         if os::is_wrong_format(error) {
-            self.mistake("is damaged, or was built for another processor", rebuild())
+            self.mistake(
+                "is damaged, or was built for another processor",
+                rebuild_advice(),
+            )
         } else if error.kind() == io::ErrorKind::NotFound && self.path.exists() {
-            self.mistake("needs a dynamic loader that this system lacks", rebuild())
+            self.mistake(
+                "needs a dynamic loader that this system lacks",
+                rebuild_advice(),
+            )
         } else {
             let advice = "Check that it runs from a shell, or try fewer nodes.";
             self.mistake(&format!("could not be started: {error}"), advice)
@@ -156,7 +162,7 @@ impl Executable {
     }
 }
 
-fn rebuild() -> String {
+fn rebuild_advice() -> String {
     format!("Build it again for this machine ({OS}, {ARCH}).")
 }
 

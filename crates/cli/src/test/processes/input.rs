@@ -11,8 +11,9 @@ use faultline_sim::{Span, Time};
 
 use super::os;
 
-/// Long lines are written in pieces, so that reading part of one counts as progress.
-const PIECE_BYTES: usize = 4 << 10;
+/// Long lines are written in chunks of this size, so that reading part of a line counts as
+/// progress.
+const CHUNK_BYTES: usize = 4 << 10;
 
 pub struct Input {
     queue: Option<Sender<String>>,
@@ -24,7 +25,7 @@ pub struct Input {
     /// The byte offset of each line that the node has not yet been seen to read.
     unread_starts: VecDeque<u64>,
     /// When the node last read something, or had nothing to read.
-    kept_up: Time,
+    last_progress: Time,
 }
 
 impl Input {
@@ -39,7 +40,7 @@ impl Input {
             written: Arc::default(),
             read: 0,
             unread_starts: VecDeque::new(),
-            kept_up: now,
+            last_progress: now,
         };
         let written = Arc::clone(&input.written);
         thread::Builder::new().spawn(move || feed(writer, lines, &written))?;
@@ -71,8 +72,8 @@ impl Input {
     fn measure_read(&mut self) -> u64 {
         let written = self.written.load(Ordering::Acquire);
         let read = written.saturating_sub(os::unread(&self.pipe));
-        let begun = self.unread_starts.partition_point(|start| *start < read);
-        self.unread_starts.drain(..begun);
+        let started_lines = self.unread_starts.partition_point(|start| *start < read);
+        self.unread_starts.drain(..started_lines);
         read
     }
 
@@ -86,22 +87,22 @@ impl Input {
         let read = self.measure_read();
         if read > self.read || read == self.queued {
             self.read = read;
-            self.kept_up = now;
+            self.last_progress = now;
         }
-        now.since(self.kept_up)
+        now.since(self.last_progress)
     }
 
     /// Forgets a stall that was not the node's fault.
-    pub const fn excuse(&mut self, now: Time) {
-        self.kept_up = now;
+    pub const fn reset_stall(&mut self, now: Time) {
+        self.last_progress = now;
     }
 }
 
 fn feed(mut pipe: PipeWriter, lines: Receiver<String>, written: &AtomicU64) -> io::Result<()> {
     for line in lines {
-        for piece in line.as_bytes().chunks(PIECE_BYTES) {
-            pipe.write_all(piece)?;
-            written.fetch_add(piece.len() as u64, Ordering::Release);
+        for chunk in line.as_bytes().chunks(CHUNK_BYTES) {
+            pipe.write_all(chunk)?;
+            written.fetch_add(chunk.len() as u64, Ordering::Release);
         }
     }
     Ok(())

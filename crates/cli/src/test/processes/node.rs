@@ -17,9 +17,9 @@ const STALL_MAX: Span = Span::from_millis(4_750);
 /// through buffered input.
 const BUSY_STALL_MAX: Span = Span::from_secs(15);
 /// A silence or stall that is worth looking into once a request has timed out.
-const SUSPICIOUS: Span = Span::from_secs(1);
+const SUSPICIOUS_DELAY: Span = Span::from_secs(1);
 /// The longest wait between a node's exit and the end of its output, in either order.
-const GRACE: Span = Span::from_secs(2);
+const EXIT_GRACE: Span = Span::from_secs(2);
 const BACKLOG_BYTES_MAX: u64 = 32 << 20;
 
 pub struct Node {
@@ -29,10 +29,10 @@ pub struct Node {
     input: Input,
     is_paused: bool,
     last_output: Time,
-    has_spoken: bool,
-    has_stdout: bool,
-    has_stderr: bool,
-    /// When it was first seen to have exited or closed stdout.
+    has_written: bool,
+    is_stdout_open: bool,
+    is_stderr_open: bool,
+    /// When the node was first seen to have exited or closed stdout.
     ending_since: Option<Time>,
     failure: Option<Mistake>,
 }
@@ -46,8 +46,13 @@ impl Node {
         now: Time,
     ) -> io::Result<Self> {
         let (input, stdin) = Input::open(now)?;
-        let ((stdout, its_stdout), (stderr, its_stderr)) = (io::pipe()?, io::pipe()?);
-        let group = Group::spawn(command.stdin(stdin).stdout(its_stdout).stderr(its_stderr))?;
+        let ((stdout, child_stdout), (stderr, child_stderr)) = (io::pipe()?, io::pipe()?);
+        let group = Group::spawn(
+            command
+                .stdin(stdin)
+                .stdout(child_stdout)
+                .stderr(child_stderr),
+        )?;
         let source = Source {
             node,
             process: group.child.id(),
@@ -61,9 +66,9 @@ impl Node {
             input,
             is_paused: false,
             last_output: now,
-            has_spoken: false,
-            has_stdout: true,
-            has_stderr: true,
+            has_written: false,
+            is_stdout_open: true,
+            is_stderr_open: true,
             ending_since: None,
             failure: None,
         })
@@ -81,7 +86,7 @@ impl Node {
     pub fn resume(&mut self, now: Time) {
         self.group.set_paused(false);
         self.is_paused = false;
-        self.input.excuse(now);
+        self.input.reset_stall(now);
     }
 
     pub fn write(&mut self, line: String) {
@@ -103,11 +108,11 @@ impl Node {
     pub fn accept(&mut self, chunk: Chunk) -> Option<EventKind> {
         match (chunk.stream, chunk.bytes.is_empty()) {
             _ if chunk.source != self.source => {}
-            (Stream::Stdout, true) => self.has_stdout = false,
-            (Stream::Stderr, true) => self.has_stderr = false,
+            (Stream::Stdout, true) => self.is_stdout_open = false,
+            (Stream::Stderr, true) => self.is_stderr_open = false,
             (Stream::Stdout, false) => {
                 self.last_output = chunk.at;
-                self.has_spoken = true;
+                self.has_written = true;
                 return Some(EventKind::Stdout(chunk.bytes));
             }
             (Stream::Stderr, false) => return Some(EventKind::Stderr(chunk.bytes)),
@@ -115,27 +120,27 @@ impl Node {
         None
     }
 
-    /// Looks for something that ends the test.
+    /// Checks whether the node has failed, exited or stopped reading, any of which ends the test.
     pub fn inspect(&mut self, now: Time) -> Option<EventKind> {
         if let Some(mistake) = self.failure.take() {
             return Some(EventKind::Failed(mistake));
         }
         let status = self.group.child.try_wait().ok().flatten();
-        if status.is_some() || !self.has_stdout {
+        if status.is_some() || !self.is_stdout_open {
             // A descendant may hold the pipes open for ever.
-            let is_overdue = now.since(*self.ending_since.get_or_insert(now)) > GRACE;
-            let is_complete = status.is_some() && !self.has_stdout && !self.has_stderr;
-            return (is_complete || is_overdue).then(|| EventKind::Exited(ending(status)));
+            let is_overdue = now.since(*self.ending_since.get_or_insert(now)) > EXIT_GRACE;
+            let is_complete = status.is_some() && !self.is_stdout_open && !self.is_stderr_open;
+            return (is_complete || is_overdue).then(|| EventKind::Exited(describe_exit(status)));
         }
         let stall = self.input.measure_stall(now);
         let is_stuck = stall > BUSY_STALL_MAX || stall.min(now.since(self.last_output)) > STALL_MAX;
         // A program that is still starting is not reported as stuck; the timeout on `init` covers
         // that.
-        (is_stuck && !self.is_paused && self.has_spoken && self.input.has_been_read())
-            .then(|| EventKind::Failed(self.not_reading(stall)))
+        (is_stuck && !self.is_paused && self.has_written && self.input.has_been_read())
+            .then(|| EventKind::Failed(self.not_reading_mistake(stall)))
     }
 
-    fn not_reading(&self, stall: Span) -> Mistake {
+    fn not_reading_mistake(&self, stall: Span) -> Mistake {
         let (problem, advice) = if self.input.has_been_read() {
             (
                 "stopped reading stdin",
@@ -154,35 +159,35 @@ impl Node {
         Mistake::new(MistakeKind::NotReading, cause, advice)
     }
 
-    /// Looks for the reason why it has not answered.
+    /// Looks for the reason why the node has not answered a request.
     pub fn diagnose(mut self, output: &mut Output, now: Time) -> Option<Mistake> {
         let stall = self.input.measure_stall(now);
-        if self.is_paused || now.since(self.last_output).max(stall) < SUSPICIOUS {
+        if self.is_paused || now.since(self.last_output).max(stall) < SUSPICIOUS_DELAY {
             return None;
         }
-        if stall >= SUSPICIOUS {
-            return Some(self.not_reading(stall));
+        if stall >= SUSPICIOUS_DELAY {
+            return Some(self.not_reading_mistake(stall));
         }
-        let held_back = self.parting_output(output, now)?;
-        let line = held_back.lines().next()?;
+        let buffered = self.output_after_closing_stdin(output, now)?;
+        let line = buffered.lines().next()?;
         let cause = format!(
             "{} did not flush stdout: its reply appeared only when its stdin was closed.",
             self.name
         );
         let advice = "Handle each line as it arrives, and flush after each message, as with \
                       print(…, flush=True) in Python.";
-        held_back
+        buffered
             .contains("in_reply_to")
             .then(|| Mistake::new(MistakeKind::Unflushed, cause, advice).quoting(line))
     }
 
     /// Closes stdin, which makes most programs flush their buffers and exit. Returns the start of
-    /// what it wrote, if it did exit.
-    fn parting_output(&mut self, output: &mut Output, now: Time) -> Option<String> {
+    /// what the program then wrote, if it did exit.
+    fn output_after_closing_stdin(&mut self, output: &mut Output, now: Time) -> Option<String> {
         self.input.close();
         let mut first = None;
-        while self.has_stdout {
-            if let Some(EventKind::Stdout(bytes)) = self.accept(output.next(now + GRACE)?) {
+        while self.is_stdout_open {
+            if let Some(EventKind::Stdout(bytes)) = self.accept(output.next(now + EXIT_GRACE)?) {
                 first.get_or_insert(bytes);
             }
         }
@@ -191,7 +196,7 @@ impl Node {
 }
 
 /// How a node ended, in words that follow its name.
-fn ending(status: Option<ExitStatus>) -> String {
+fn describe_exit(status: Option<ExitStatus>) -> String {
     let Some(status) = status else {
         return "closed its stdout".into();
     };

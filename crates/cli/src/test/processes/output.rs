@@ -29,7 +29,7 @@ pub struct Chunk {
     pub at: Time,
     pub source: Source,
     pub stream: Stream,
-    /// Empty at the end of the stream.
+    /// The bytes that were read; empty at the end of the stream.
     pub bytes: Vec<u8>,
 }
 

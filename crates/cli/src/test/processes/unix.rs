@@ -53,7 +53,7 @@ impl Group {
         })
     }
 
-    /// Freezes or releases the program. Returns whether this platform can.
+    /// Pauses or resumes the program. Returns whether this platform supports pausing.
     pub fn set_paused(&self, is_paused: bool) -> bool {
         if is_paused {
             _ = self.family.freeze();

@@ -25,7 +25,7 @@ impl Edn {
         Self::atom("nil")
     }
 
-    /// JSON's escapes are valid in Clojure too.
+    /// A string, written with JSON's escapes, which are valid in Clojure too.
     pub fn string(text: &str) -> Self {
         Self::atom(serde_json::Value::from(text))
     }

@@ -20,7 +20,7 @@ pub struct Event {
 }
 
 impl Event {
-    /// Its line in `history.txt`.
+    /// The event's line in `history.txt`.
     pub fn row(&self) -> String {
         let row = format!(
             "{}\t:{}\t:{}\t{}",
@@ -32,7 +32,7 @@ impl Event {
         }
     }
 
-    /// Its map in `history.edn`.
+    /// The event's map in `history.edn`.
     pub fn into_edn(self, index: usize) -> Edn {
         let mut fields = vec![
             ("index", Edn::atom(index)),
@@ -57,7 +57,7 @@ enum Step<'a> {
 
 impl Step<'_> {
     fn event(self, time: Time, workload: &str) -> Event {
-        let of_client = |process: usize, request: &Request, kind, value| Event {
+        let client_event = |process: usize, request: &Request, kind, value| Event {
             time,
             process: Edn::atom(process),
             kind,
@@ -67,7 +67,7 @@ impl Step<'_> {
             is_final: request.is_final,
         };
         match self {
-            Self::Invoke(process, request) => of_client(
+            Self::Invoke(process, request) => client_event(
                 process,
                 request,
                 "invoke",
@@ -81,7 +81,7 @@ impl Step<'_> {
                 };
                 Event {
                     error: operation::error(request),
-                    ..of_client(
+                    ..client_event(
                         process,
                         request,
                         kind,

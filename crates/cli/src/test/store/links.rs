@@ -12,14 +12,14 @@ use std::{fs, io};
 use walkdir::WalkDir;
 
 /// The file that marks a folder as our copy, which the next test may replace.
-const MARK: &str = ".copy-of";
+const COPY_MARKER: &str = ".copy-of";
 
 /// Creates or replaces a link. An existing file or folder is left alone, unless it is our own copy.
 pub fn link(target: &Path, name: &Path) -> io::Result<()> {
     if name.is_symlink() {
         // Windows treats a link to a folder as a folder.
         fs::remove_file(name).or_else(|_| fs::remove_dir(name))?;
-    } else if name.join(MARK).is_file() {
+    } else if name.join(COPY_MARKER).is_file() {
         fs::remove_dir_all(name)?;
     }
     symlink(target, name)
@@ -35,7 +35,7 @@ pub fn link_or_copy(target: &Path, name: &Path) {
 fn copy(target: &Path, name: &Path) -> io::Result<()> {
     let source = name.with_file_name(target);
     fs::create_dir(name)?;
-    fs::write(name.join(MARK), format!("{}\n", target.display()))?;
+    fs::write(name.join(COPY_MARKER), format!("{}\n", target.display()))?;
     for entry in WalkDir::new(&source).min_depth(1) {
         let entry = entry?;
         let from = entry.path();

@@ -10,12 +10,12 @@ use faultline_systems::text::grouped;
 pub struct LogFile {
     file: BufWriter<File>,
     /// How many more bytes go straight to the file.
-    room: usize,
+    head_bytes_left: usize,
     tail: VecDeque<u8>,
     tail_max: usize,
     omitted: u64,
     /// The first write error, which is reported at the end so as not to disturb the test.
-    written: io::Result<()>,
+    write_result: io::Result<()>,
 }
 
 impl LogFile {
@@ -23,18 +23,18 @@ impl LogFile {
         let tail_max = limit / 16;
         Ok(Self {
             file: BufWriter::new(File::create(path)?),
-            room: limit - tail_max,
+            head_bytes_left: limit - tail_max,
             tail: VecDeque::new(),
             tail_max,
             omitted: 0,
-            written: Ok(()),
+            write_result: Ok(()),
         })
     }
 
     pub fn write(&mut self, line: &str) {
-        self.room = self.room.saturating_sub(line.len() + 1);
-        if self.room > 0 {
-            return self.attempt(|file| writeln!(file, "{line}"));
+        self.head_bytes_left = self.head_bytes_left.saturating_sub(line.len() + 1);
+        if self.head_bytes_left > 0 {
+            return self.try_write(|file| writeln!(file, "{line}"));
         }
         self.tail.extend(line.as_bytes());
         self.tail.push_back(b'\n');
@@ -47,17 +47,17 @@ impl LogFile {
     }
 
     pub fn flush(&mut self) {
-        self.attempt(Write::flush);
+        self.try_write(Write::flush);
     }
 
-    fn attempt(&mut self, write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>) {
-        if self.written.is_ok() {
-            self.written = write(&mut self.file);
+    fn try_write(&mut self, write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>) {
+        if self.write_result.is_ok() {
+            self.write_result = write(&mut self.file);
         }
     }
 
     pub fn finish(&mut self) -> io::Result<()> {
-        std::mem::replace(&mut self.written, Ok(()))?;
+        std::mem::replace(&mut self.write_result, Ok(()))?;
         if self.omitted > 0 {
             writeln!(
                 self.file,

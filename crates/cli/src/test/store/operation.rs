@@ -25,7 +25,7 @@ impl Body {
         self.get(name).map_or_else(Edn::nil, Edn::from)
     }
 
-    /// Its micro-operations, such as `[:r 1 nil]`.
+    /// The transaction's micro-operations, such as `[:r 1 nil]`.
     fn transaction(&self) -> Edn {
         let step = |step: &Datum| {
             if let Datum::List(parts) = step
@@ -51,7 +51,7 @@ pub fn function(request: &Request) -> String {
     request.kind.replace('_', "-")
 }
 
-/// The `:value` of its invocation.
+/// The `:value` of a request's invocation.
 pub fn invoked(workload: &str, request: &Request) -> Edn {
     let body = Body::read(&request.body);
     let field = |name| body.field(name);
@@ -71,7 +71,7 @@ pub fn invoked(workload: &str, request: &Request) -> Edn {
     }
 }
 
-/// The `:value` of its completion.
+/// The `:value` of a request's completion.
 pub fn completed(workload: &str, request: &Request) -> Edn {
     let (Status::Ok, Some(response)) = (request.status, &request.response) else {
         return invoked(workload, request);
@@ -95,7 +95,7 @@ pub fn completed(workload: &str, request: &Request) -> Edn {
     }
 }
 
-/// The `:error` of its completion.
+/// The `:error` of a request's completion.
 pub fn error(request: &Request) -> Option<Edn> {
     let response = match &request.response {
         _ if request.status == Status::Ok => return None,

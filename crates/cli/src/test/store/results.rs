@@ -39,7 +39,7 @@ fn verdict(validity: Validity) -> (&'static str, Edn) {
 }
 
 /// The verdict of one section. If the overall verdict is unknown, a failing section is unknown too,
-/// since what it lacks proves nothing.
+/// since a result that is missing from an undecided test proves nothing.
 fn section(is_valid: bool, outcome: &Outcome) -> (&'static str, Edn) {
     match outcome.validity() {
         Validity::Unknown if !is_valid => verdict(Validity::Unknown),
@@ -47,12 +47,12 @@ fn section(is_valid: bool, outcome: &Outcome) -> (&'static str, Edn) {
     }
 }
 
-/// With the precision that Maelstrom prints, and always with a decimal point.
+/// A float with the precision that Maelstrom prints, and always with a decimal point.
 fn float(number: f64) -> Edn {
     Edn::Atom(format!("{:?}", number as f32))
 }
 
-/// In whole milliseconds.
+/// A map from each reported quantile to its latency, in whole milliseconds.
 fn quantiles(sorted: &[Span]) -> Edn {
     let entry = |fraction: f64| {
         let millis = quantile(sorted, fraction)?.as_millis_f64() as u64;
@@ -87,7 +87,7 @@ fn stats(outcome: &Outcome) -> Edn {
     }
     let all: Vec<Status> = requests.iter().map(|request| request.status).collect();
     let has_success = |statuses: &Vec<Status>| statuses.contains(&Status::Ok);
-    let each = by_function.iter().map(|(function, statuses)| {
+    let per_function = by_function.iter().map(|(function, statuses)| {
         (
             function.as_str(),
             Edn::record(counts(statuses, section(has_success(statuses), outcome))),
@@ -95,7 +95,7 @@ fn stats(outcome: &Outcome) -> Edn {
     });
     let is_valid = by_function.values().all(has_success);
     let mut fields = counts(&all, section(is_valid, outcome));
-    fields.push(("by-f", Edn::record(each)));
+    fields.push(("by-f", Edn::record(per_function)));
     Edn::record(fields)
 }
 
@@ -183,7 +183,7 @@ fn workload(outcome: &Outcome, headline: &str) -> Edn {
     };
     let name = param(&outcome.test, "workload");
     match name.as_str() {
-        "broadcast" | "g-set" => fields.extend(set(results)),
+        "broadcast" | "g-set" => fields.extend(set_workload_fields(results)),
         "g-counter" | "pn-counter" => {
             let reads = succeeded()
                 .filter(|request| request.is_final)
@@ -211,7 +211,7 @@ fn workload(outcome: &Outcome, headline: &str) -> Edn {
     Edn::record(fields)
 }
 
-fn set(results: &Results) -> Fields {
+fn set_workload_fields(results: &Results) -> Fields {
     let attempts = results
         .requests
         .iter()

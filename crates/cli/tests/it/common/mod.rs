@@ -39,9 +39,9 @@ pub fn faultline(args: &[&str]) -> Output {
 }
 
 /// The output of `faultline repl` for a system or a lesson of the real course, given these lines.
-pub fn repl(of: &str, lines: &str) -> String {
+pub fn repl(name: &str, lines: &str) -> String {
     let mut child = command()
-        .args(["repl", of])
+        .args(["repl", name])
         .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."))
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -74,25 +74,25 @@ pub fn check(args: &[&str], expect: Expect) {
     let output = faultline(args);
     let out = String::from_utf8_lossy(&output.stdout);
     let err = String::from_utf8_lossy(&output.stderr);
-    let shown = format!("faultline {args:?}\n{out}\n{err}");
-    let (code, texts, place) = match expect {
+    let context = format!("faultline {args:?}\n{out}\n{err}");
+    let (code, texts, stream) = match expect {
         Expect::Json(values) => {
             let found = parse_json(args, &out);
             for (pointer, value) in values {
-                assert_eq!(found.pointer(pointer), Some(value), "{pointer}: {shown}");
+                assert_eq!(found.pointer(pointer), Some(value), "{pointer}: {context}");
             }
             (0, [].as_slice(), &out)
         }
         Expect::Text(texts) => (0, texts, &out),
         Expect::Refused(texts) => {
-            assert_eq!(err.lines().count(), 1, "{shown}");
-            assert!(out.is_empty(), "{shown}");
+            assert_eq!(err.lines().count(), 1, "{context}");
+            assert!(out.is_empty(), "{context}");
             (2, texts, &err)
         }
         Expect::Failed(texts) => (1, texts, if err.is_empty() { &out } else { &err }),
     };
-    assert_eq!(output.status.code(), Some(code), "{shown}");
+    assert_eq!(output.status.code(), Some(code), "{context}");
     for text in texts {
-        assert!(place.contains(text), "no {text:?} in {shown}");
+        assert!(stream.contains(text), "no {text:?} in {context}");
     }
 }

@@ -1,4 +1,4 @@
-//! Maelstrom's command line.
+//! Tests that `faultline test` accepts Maelstrom's command line, and explains invalid arguments.
 
 use super::{assert_contains, assert_reply, folder};
 

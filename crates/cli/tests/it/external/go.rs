@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-use super::{assert_contains, assert_reply, each_at_once};
+use super::{assert_contains, assert_reply, for_each_in_parallel};
 use crate::scratch::Scratch;
 
 const ECHO: &str = "../../examples/nodes/echo.go";
@@ -45,7 +45,7 @@ fn verdicts_are_the_same_in_real_and_virtual_time() {
     ];
     for (os, time) in [(Some("wasip1"), "in virtual time"), (None, "in real time")] {
         let cases = cases.map(|(name, source, line, code)| (built(name, source, os), line, code));
-        each_at_once(&cases, |(scratch, line, code)| {
+        for_each_in_parallel(&cases, |(scratch, line, code)| {
             assert_reply(
                 &scratch.call(&format!("{line} --bin ./node")),
                 *code,
@@ -99,9 +99,9 @@ fn habits_that_matter_under_wasi_work_or_are_explained() {
         ("nap", 0, &[]),
         ("log-file", 0, &[]),
     ];
-    for (habit, code, words) in cases {
+    for (habit, code, expected_text) in cases {
         let line = format!("test -w unique-ids --time-limit 2 --bin node {habit}");
-        assert_reply(&scratch.call(&line), code, words);
+        assert_reply(&scratch.call(&line), code, expected_text);
     }
     assert_contains(
         &scratch.read("store/latest/node-logs/n1.log"),

@@ -3,7 +3,7 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
-use super::{assert_contains, assert_reply, each_at_once, folder, is_full};
+use super::{assert_contains, assert_reply, folder, for_each_in_parallel, is_full_sweep};
 
 #[test]
 fn a_file_that_cannot_run_is_explained_before_anything_starts() {
@@ -50,7 +50,7 @@ fn a_script_without_a_shebang_is_run_by_sh() {
             "has no #! line, so it was run by sh",
         ),
     ];
-    each_at_once(&cases, |(name, script, code, part)| {
+    for_each_in_parallel(&cases, |(name, script, code, part)| {
         let folder = folder(name);
         folder.write(name, script);
         fs::set_permissions(folder.0.join(name), fs::Permissions::from_mode(0o755)).unwrap();
@@ -62,7 +62,8 @@ fn a_script_without_a_shebang_is_run_by_sh() {
 #[test]
 fn a_crash_quotes_the_last_message_read_and_not_those_that_were_waiting() {
     let folder = folder("last-read");
-    // It reads init and one request, a byte at a time, and leaves later requests in the pipe.
+    // This script reads `init` and one request, a byte at a time, and leaves later requests in the
+    // pipe.
     folder.write(
         "script",
         r#"read line; echo "$line" | ./echo.py; read line; echo "$line" > last; sleep 0.3; exit 3"#,
@@ -96,7 +97,7 @@ fn a_mistake_ends_the_test_and_leaves_a_report() {
         ("endless", 1, ["without ending the line", "xxx"]),
         ("stops-reading", 1, ["n0 stopped reading stdin", "deadlock"]),
     ];
-    if is_full() {
+    if is_full_sweep() {
         let hint = "Still waiting for init_ok from n0";
         cases.extend([
             ("storm", 1, ["message storm", "gossip"]),
@@ -105,7 +106,7 @@ fn a_mistake_ends_the_test_and_leaves_a_report() {
             ("never-reads", 255, ["never read stdin", hint]),
         ]);
     }
-    each_at_once(&cases, |(mistake, code, parts)| {
+    for_each_in_parallel(&cases, |(mistake, code, parts)| {
         let folder = folder(mistake);
         let reply = folder.call(&format!(
             "test -w echo --node-count 1 --bin mistaken.py {mistake}"

@@ -21,10 +21,10 @@ fn a_failure_is_shrunk_and_replays_exactly() {
     let healthy = folder.call(&format!("{TEST} --test-count 2"));
     assert_reply(&healthy, 0, &["virtual time", "2 valid", "Stable latency"]);
 
-    let whole = folder.call(&format!("{TEST} {FAULTS} --no-shrink"));
+    let unshrunk = folder.call(&format!("{TEST} {FAULTS} --no-shrink"));
     assert!(
-        whole.code == 1 && !whole.out.contains("Shrunk"),
-        "{whole:?}"
+        unshrunk.code == 1 && !unshrunk.out.contains("Shrunk"),
+        "{unshrunk:?}"
     );
     assert_reply(
         &folder.call(&format!("{TEST} {FAULTS}")),

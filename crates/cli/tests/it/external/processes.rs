@@ -7,10 +7,11 @@ use std::{fs, thread};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use super::{assert_reply, each_at_once, folder, is_full};
+use super::{assert_reply, folder, for_each_in_parallel, is_full_sweep};
 use crate::scratch::Scratch;
 
-/// A node with a child and a detached daemon, which ignore both their input and polite signals.
+/// A node with a child and a detached daemon, which ignore both their input and SIGHUP, SIGINT and
+/// SIGTERM.
 const WRAPPER: &str = "trap '' HUP INT TERM; sleep 600 &
 daemon=$(python3 -c 'from subprocess import *
 print(Popen([\"sleep\", \"600\"], stdout=DEVNULL, start_new_session=True).pid)')
@@ -47,7 +48,7 @@ fn eventually(condition: impl Fn() -> bool) -> bool {
 #[test]
 fn even_paused_descendants_end_however_the_command_does() {
     use Signal::{SIGHUP, SIGINT, SIGKILL, SIGTERM};
-    each_at_once(&[SIGINT, SIGTERM, SIGHUP, SIGKILL], |signal| {
+    for_each_in_parallel(&[SIGINT, SIGTERM, SIGHUP, SIGKILL], |signal| {
         let folder = folder(signal.as_str());
         folder.write("wrapper", WRAPPER);
         let mut command = crate::common::command()
@@ -83,7 +84,7 @@ fn a_crashed_node_starts_afresh_and_leaves_nothing_behind() {
 
 #[test]
 fn a_stalled_machine_excuses_only_what_slowness_could_cause() {
-    if !is_full() {
+    if !is_full_sweep() {
         return;
     }
     let cases = [
@@ -103,7 +104,7 @@ fn a_stalled_machine_excuses_only_what_slowness_could_cause() {
             "may be why the test failed",
         ),
     ];
-    each_at_once(&cases, |(args, code, part)| {
+    for_each_in_parallel(&cases, |(args, code, part)| {
         let folder = folder(&format!("stalled-{code}"));
         // The wrapper's parent is the command under test.
         folder.write(

@@ -2,16 +2,16 @@
 
 use std::fs;
 
-use super::{assert_contains, assert_reply, each_at_once, folder, is_full};
+use super::{assert_contains, assert_reply, folder, for_each_in_parallel, is_full_sweep};
 
-const BRIEFLY: &str = "--time-limit 1 --rate 200";
+const SHORT_RUN: &str = "--time-limit 1 --rate 200";
 
 #[test]
 fn a_test_leaves_maelstroms_files_and_a_recording_that_starts_nothing() {
     let folder = folder("files-left");
     folder.write("wrapper", "echo started >> starts; exec ./echo.py");
     let reply = folder.call(&format!(
-        "test -w echo --node-count 1 {BRIEFLY} --bin sh wrapper"
+        "test -w echo --node-count 1 {SHORT_RUN} --bin sh wrapper"
     ));
     assert_reply(
         &reply,
@@ -70,7 +70,7 @@ fn the_history_command_agrees_with_the_verdict() {
         ("txn-list-append", "strict", 200),
         ("txn-rw-register", "strict", 60),
     ];
-    each_at_once(&workloads, |(workload, verdict, rate)| {
+    for_each_in_parallel(&workloads, |(workload, verdict, rate)| {
         let folder = folder(workload);
         for (nodes, is_valid) in [(1, true), (2, false)] {
             let reply = folder.call(&format!(
@@ -95,7 +95,7 @@ fn results_have_each_workloads_own_figures() {
         ":duplicated-count 0",
         ":f :generate, :value 1}",
     )];
-    if is_full() {
+    if is_full_sweep() {
         cases.extend([
             ("broadcast", ":stable-latencies {0 0, 0.5 0", ":final? true"),
             (
@@ -105,10 +105,10 @@ fn results_have_each_workloads_own_figures() {
             ),
         ]);
     }
-    each_at_once(&cases, |(workload, figure, operation)| {
+    for_each_in_parallel(&cases, |(workload, figure, operation)| {
         let folder = folder(workload);
         let reply = folder.call(&format!(
-            "test -w {workload} --bin store.py -n n1 {BRIEFLY}"
+            "test -w {workload} --bin store.py -n n1 {SHORT_RUN}"
         ));
         assert_reply(&reply, 0, &[]);
         assert_contains(&folder.read("store/latest/results.edn"), &[figure]);
@@ -123,7 +123,7 @@ fn the_sections_of_the_results_agree_with_the_verdict_and_the_exit_code() {
         ("invalid", "-w lin-kv", "val", 1, "false"),
         ("unknown", "-w txn-rw-register --rate 0", "", 2, ":unknown"),
     ];
-    each_at_once(&cases, |(name, options, misnamed, code, verdict)| {
+    for_each_in_parallel(&cases, |(name, options, misnamed, code, verdict)| {
         let folder = folder(&format!("sections-{name}"));
         let mut program = folder.read("store.py");
         if !misnamed.is_empty() {
@@ -131,7 +131,7 @@ fn the_sections_of_the_results_agree_with_the_verdict_and_the_exit_code() {
         }
         folder.write("node.py", program);
         let reply = folder.call(&format!(
-            "test -n n1 --concurrency 2n {BRIEFLY} {options} --max-writes-per-key 10000000 \
+            "test -n n1 --concurrency 2n {SHORT_RUN} {options} --max-writes-per-key 10000000 \
              --consistency-models read-atomic,repeatable-read --bin python3 node.py"
         ));
         assert_reply(&reply, *code, &[]);
@@ -140,8 +140,8 @@ fn the_sections_of_the_results_agree_with_the_verdict_and_the_exit_code() {
         let all: Vec<_> = all
             .filter_map(|rest| rest.split([',', '}']).next())
             .collect();
-        let (whole, sections) = all.split_last().unwrap();
-        assert_eq!(whole, verdict, "{results}");
+        let (overall, sections) = all.split_last().unwrap();
+        assert_eq!(overall, verdict, "{results}");
         assert!(sections.contains(verdict), "{results}");
         let agrees = |section: &&str| section == verdict || *section == "true";
         assert!(sections.iter().all(agrees), "{results}");
@@ -154,7 +154,7 @@ fn the_results_give_the_same_reason_as_the_terminal() {
     let program = folder.read("store.py");
     folder.write("node.py", program.replace("{\"id\":", "{\"id\": None and"));
     let reply = folder.call(&format!(
-        "test -w unique-ids -n n1 {BRIEFLY} --bin python3 node.py"
+        "test -w unique-ids -n n1 {SHORT_RUN} --bin python3 node.py"
     ));
     let sentence = "The ID null was given out twice, both times by n1.";
     assert_reply(&reply, 1, &[sentence]);

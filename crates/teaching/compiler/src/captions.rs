@@ -1,4 +1,5 @@
-//! The captions in `lesson.toml`, and the proof that each one's event has happened when it appears.
+//! Reads the captions in `lesson.toml`, and checks that each one's event has happened by the time
+//! it appears.
 
 use std::ops::Range;
 
@@ -13,11 +14,11 @@ use faultline_systems::text::readable;
 
 use crate::is_withheld;
 
-/// One caption for the set-up, and three for events.
+/// The most captions in a step: one for the set-up, and three for events.
 const MAX_CAPTIONS: usize = 4;
 /// The maximum length of a caption, which is three lines on a phone.
 const MAX_CHARS: usize = 100;
-/// How many of a step's events fit in a message.
+/// The most events of a step that an error message lists.
 const LISTED_EVENTS: usize = 6;
 
 /// A byte range of `lesson.toml`, and an error message.
@@ -55,15 +56,15 @@ pub fn captions_of(files: &Files, lesson: &Lesson) -> Vec<StepCaptions> {
 pub(crate) fn problems(step: &StepEntry, session: &Session) -> Vec<Problem> {
     let length = text(&step.action.play).parse().unwrap_or(Span::ZERO);
     let until = session.now();
-    let played = Played {
+    let playback = StepPlayback {
         session,
         from: Time::from_nanos(until.as_nanos().saturating_sub(length.as_nanos())),
         until,
     };
     let mut previous = None;
     let mut problem = |(index, caption): (usize, &CaptionEntry)| {
-        let place = caption.says.span();
-        let objection = if length == Span::ZERO {
+        let span = caption.says.span();
+        let message = if length == Span::ZERO {
             "this step has no `play`, so its captions would never appear".to_owned()
         } else if step.by_code {
             "an exercise keeps its task in view, so it cannot have captions".to_owned()
@@ -72,22 +73,22 @@ pub(crate) fn problems(step: &StepEntry, session: &Session) -> Vec<Problem> {
         } else if !(1..=MAX_CHARS).contains(&caption.says.get_ref().trim().chars().count()) {
             format!("a caption needs 1 to {MAX_CHARS} characters")
         } else {
-            return played.prove(caption, &mut previous).err();
+            return playback.prove(caption, &mut previous).err();
         };
-        Some((place, objection))
+        Some((span, message))
     };
     let captions = step.captions.iter().enumerate();
     captions.filter_map(&mut problem).collect()
 }
 
 /// The part of a run that a step plays.
-struct Played<'a> {
+struct StepPlayback<'a> {
     session: &'a Session,
     from: Time,
     until: Time,
 }
 
-impl Played<'_> {
+impl StepPlayback<'_> {
     /// Checks one caption against the run. `previous` holds the previous caption's time, and is
     /// updated to this one's.
     fn prove(&self, caption: &CaptionEntry, previous: &mut Option<Time>) -> Result<(), Problem> {
@@ -101,23 +102,23 @@ impl Played<'_> {
                 .filter(|at| (from..=until).contains(at)),
             None => Some(from),
         };
-        let place = caption.at.as_ref().unwrap_or(&caption.says).span();
+        let span = caption.at.as_ref().unwrap_or(&caption.says).span();
         let Some(at) = at else {
             let why = format!("`at` must be a time that this step plays, from {from} to {until}");
-            return Err((place, why));
+            return Err((span, why));
         };
         if previous.replace(at).is_some_and(|previous| at <= previous) {
             let why = "this caption needs an `at` that is later than the one before";
-            return Err((place, why.to_owned()));
+            return Err((span, why.to_owned()));
         }
         if caption.at.is_some() && caption.check.is_none() && caption.event.is_none() {
             let why = "a caption with `at` needs a `check` or an `event` to show that it is due";
-            return Err((place, why.to_owned()));
+            return Err((span, why.to_owned()));
         }
         let check = caption.check.as_ref();
         let event = caption.event.as_ref();
         check.map_or(Ok(()), |check| self.prove_check(check, at))?;
-        event.map_or(Ok(()), |words| self.prove_event(words, at))
+        event.map_or(Ok(()), |phrase| self.prove_event(phrase, at))
     }
 
     fn prove_check(&self, entry: &CheckEntry, at: Time) -> Result<(), Problem> {
@@ -153,16 +154,19 @@ impl Played<'_> {
         })
     }
 
-    fn prove_event(&self, words: &Text, at: Time) -> Result<(), Problem> {
+    fn prove_event(&self, phrase: &Text, at: Time) -> Result<(), Problem> {
         let lab = self.session.lab(self.session.playing_pane());
         let events_until = |until| events_between(lab, self.from, until, u64::MAX);
-        let is_meant = |(_, sentence): &&(Time, String)| sentence.contains(words.get_ref());
-        if events_until(at).iter().any(|event| is_meant(&event)) {
+        let is_match = |(_, sentence): &&(Time, String)| sentence.contains(phrase.get_ref());
+        if events_until(at).iter().any(|event| is_match(&event)) {
             return Ok(());
         }
         let events = events_until(self.until);
-        let why = match events.iter().find(is_meant) {
-            Some((then, _)) => format!("this event happens at {}, after {at}", readable(*then)),
+        let why = match events.iter().find(is_match) {
+            Some((event_time, _)) => format!(
+                "this event happens at {}, after {at}",
+                readable(*event_time)
+            ),
             None => {
                 let stride = events.len().div_ceil(LISTED_EVENTS).max(1);
                 let sample = events.iter().step_by(stride);
@@ -171,6 +175,6 @@ impl Played<'_> {
                 format!("no event of this step has these words; it has:{lines}")
             }
         };
-        Err((words.span(), why))
+        Err((phrase.span(), why))
     }
 }

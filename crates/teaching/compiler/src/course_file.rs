@@ -16,9 +16,9 @@ use toml::Spanned;
 use crate::Selection;
 use crate::paths::PathEntry;
 
-/// Characters of a course's title.
+/// The most characters in a course's title.
 const MAX_TITLE: usize = 60;
-/// Characters of a course's description.
+/// The most characters in a course's description.
 const MAX_DESCRIPTION: usize = 300;
 
 #[derive(Default, Deserialize)]
@@ -95,7 +95,8 @@ where
     address.map_err(|why| source.diagnostic(broker.span(), format!("broker: {why}")))
 }
 
-/// Checks a course's own file, and returns its tracks, each with where it stands in the file.
+/// Checks a course's own `course.toml`, and returns its tracks, each with its byte offset in the
+/// file.
 pub(crate) fn check(selection: &Selection, diagnostics: &mut Diagnostics) -> Vec<(Track, usize)> {
     let Some(text) = selection.files.get(COURSE_FILE) else {
         if !selection.base.contains_key(COURSE_FILE) {
@@ -108,12 +109,12 @@ pub(crate) fn check(selection: &Selection, diagnostics: &mut Diagnostics) -> Vec
         text,
     };
     let file: CourseFile = manifest::read(&source, diagnostics).unwrap_or_default();
-    for (name, text, most) in [
+    for (name, text, max_chars) in [
         ("title", &file.title, MAX_TITLE),
         ("description", &file.description, MAX_DESCRIPTION),
     ] {
         if let Some(text) = text
-            && let Some(problem) = text_problem(text.get_ref(), most)
+            && let Some(problem) = text_problem(text.get_ref(), max_chars)
         {
             diagnostics.add(&source, text.span(), format!("the {name} {problem}"));
         }
@@ -135,12 +136,12 @@ pub(crate) fn check(selection: &Selection, diagnostics: &mut Diagnostics) -> Vec
             let message = format!("duplicate track {:?}", track.id);
             diagnostics.add(&source, span.clone(), message);
         }
-        for (name, text, most) in [
+        for (name, text, max_chars) in [
             ("id", &track.id, 40),
             ("title", &track.title, 60),
             ("summary", &track.summary, 200),
         ] {
-            if let Some(problem) = text_problem(text, most) {
+            if let Some(problem) = text_problem(text, max_chars) {
                 diagnostics.add(&source, span.clone(), format!("a track's {name} {problem}"));
             }
         }

@@ -39,25 +39,26 @@ impl<'a> Designs<'a> {
         Design::parse(source.text).map_err(|why| format!("{name}: {why}"))
     }
 
-    /// Checks the files, and puts their designs in place of their names; false if that fails.
+    /// Checks the design files, and replaces each file name in the manifest with the design in that
+    /// file. Returns false if that fails.
     pub fn install(
         self,
         manifest: &mut Manifest,
         toml: &Source,
         diagnostics: &mut Diagnostics,
     ) -> bool {
-        let mut is_sound = true;
+        let mut is_valid = true;
         for (_, source) in self.all() {
             if let Err(error) = Design::parse(source.text) {
-                let before = error.line.unwrap_or(1).saturating_sub(1);
+                let lines_before = error.line.unwrap_or(1).saturating_sub(1);
                 let at: usize = source
                     .text
                     .split_inclusive('\n')
-                    .take(before)
+                    .take(lines_before)
                     .map(str::len)
                     .sum();
                 diagnostics.add(&source, at..at, error.message);
-                is_sound = false;
+                is_valid = false;
             }
         }
         let steps = manifest
@@ -79,17 +80,18 @@ impl<'a> Designs<'a> {
             settings.push(&mut action.set);
         }
         settings.extend(runs.into_iter().flat_map(settings_of));
-        is_sound && self.resolve(settings, toml, diagnostics)
+        is_valid && self.resolve(settings, toml, diagnostics)
     }
 
-    /// Puts designs in place of the files that some parameters name; false if any is missing.
+    /// In these settings, replaces each `design` parameter that names a file with the design in
+    /// that file. Returns false if any cannot be loaded.
     pub fn resolve<'s>(
         self,
         settings: impl IntoIterator<Item = &'s mut Settings>,
         source: &Source,
         diagnostics: &mut Diagnostics,
     ) -> bool {
-        let mut is_sound = true;
+        let mut is_valid = true;
         for (name, value) in settings.into_iter().flatten() {
             let file = &value.get_ref().0;
             if name.get_ref() != DESIGN || !file.ends_with(".toml") || file.contains('\n') {
@@ -99,11 +101,11 @@ impl<'a> Designs<'a> {
                 Ok(design) => value.get_mut().0 = design.to_toml(),
                 Err(why) => {
                     diagnostics.add(source, value.span(), why);
-                    is_sound = false;
+                    is_valid = false;
                 }
             }
         }
-        is_sound
+        is_valid
     }
 }
 

@@ -14,13 +14,13 @@ pub(crate) struct Draft<'a> {
     /// Programs that must not do what a step asks for.
     pub wrong_programs: Vec<Source<'a>>,
     pub goals: Vec<Goal>,
-    /// Whether its goal shows an incident's dashboards in place of the stage.
+    /// Whether the lesson is an incident, whose goals show dashboards in place of the stage.
     pub is_incident: bool,
 }
 
 impl Draft<'_> {
     /// Reports a mismatch between a step's text and its picture, at the step's heading.
-    pub fn fault_step(&self, index: usize, problem: &str, diagnostics: &mut Diagnostics) {
+    pub fn report_step(&self, index: usize, problem: &str, diagnostics: &mut Diagnostics) {
         let id = &self.lesson.steps[index].id;
         let at = self.md.text.find(&format!("{{#{id}}}")).unwrap_or_default();
         diagnostics.add(&self.md, at..at, format!("in step {id:?}, {problem}"));

@@ -1,4 +1,5 @@
-//! Reading a draw, for a kind of problem or for the variants of a goal.
+//! Reading a draw: the random values, parameters and timeline from which a practice problem or a
+//! goal's variant is generated.
 
 use std::collections::BTreeMap;
 
@@ -12,11 +13,11 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::goals::Problem;
-use crate::goals::reader::{MAX_PARAGRAPH, definitions, plain, problem};
+use crate::goals::reader::{MAX_PARAGRAPH, checked_text, definitions, problem};
 
-/// The names that `each` gives an entry.
+/// The variables that an entry with `each` can use.
 pub(crate) const EACH: [&str; 2] = ["item", "index"];
-/// Names that mean something else in one expression or another.
+/// Names that an author cannot define, because some expressions already use them as variables.
 const RESERVED: [&str; 8] = [
     "answer", "cause", "choice", "event", "index", "item", "moves", "now",
 ];
@@ -41,7 +42,7 @@ pub(crate) struct CommandEntry {
 #[derive(Clone)]
 pub(crate) struct Vocabulary<'a> {
     system: &'a SystemInfo,
-    /// The file's `let`.
+    /// The named expressions under the file's `let` key.
     definitions: &'a Names,
     variables: Vec<&'a str>,
 }
@@ -56,9 +57,9 @@ impl<'a> Vocabulary<'a> {
     }
 
     pub fn with(&self, variables: &[&'a str]) -> Self {
-        let mut wider = self.clone();
-        wider.variables.extend(variables);
-        wider
+        let mut extended = self.clone();
+        extended.variables.extend(variables);
+        extended
     }
 
     fn translator(&self) -> Translator<'_> {
@@ -71,7 +72,9 @@ impl<'a> Vocabulary<'a> {
     }
 
     pub fn template(&self, text: &Text) -> Result<Template, Problem> {
-        let template = self.translator().template(&plain(text, MAX_PARAGRAPH)?);
+        let template = self
+            .translator()
+            .template(&checked_text(text, MAX_PARAGRAPH)?);
         template.map_err(|why| problem(text, why))
     }
 
@@ -129,7 +132,8 @@ impl<'a> Vocabulary<'a> {
         Ok(values)
     }
 
-    /// Reads names for what a run does, and adds them to the vocabulary.
+    /// Reads the names under `observe`, whose values come from the run, and adds them to the
+    /// vocabulary.
     pub fn observe(&mut self, names: &'a Names) -> Result<Vec<(String, Expr)>, Problem> {
         self.define(names, Self::expression)
     }
@@ -144,12 +148,12 @@ impl<'a> Vocabulary<'a> {
         let values = self.define(values, |vocabulary, text| {
             let expr = vocabulary.translator().drawing().expression(text.get_ref());
             let expr = expr.map_err(|why| problem(text, why))?;
-            before_run([&expr], text)?;
+            require_no_run_access([&expr], text)?;
             Ok(expr)
         })?;
         let param = |(name, value): (&Text, &Spanned<Scalar>)| {
             let template = self.template(&as_text(value))?;
-            before_run(&template, value)?;
+            require_no_run_access(&template, value)?;
             Ok((name.get_ref().clone(), template))
         };
         if let Some(entry) = timeline.get(MAX_ENTRIES) {
@@ -174,7 +178,7 @@ impl<'a> Vocabulary<'a> {
         })?;
         let selectors = command.each.iter().chain(&command.condition);
         let Command { at, text } = &command.entry;
-        before_run(selectors.chain([at]).chain(text), &entry.command)?;
+        require_no_run_access(selectors.chain([at]).chain(text), &entry.command)?;
         Ok(command)
     }
 }
@@ -184,13 +188,13 @@ fn as_text(value: &Spanned<Scalar>) -> Text {
 }
 
 /// Refuses expressions that read the run, since they are evaluated in order to build it.
-pub(crate) fn before_run<'a, T>(
+pub(crate) fn require_no_run_access<'a, T>(
     exprs: impl IntoIterator<Item = &'a Expr>,
-    place: &Spanned<T>,
+    spanned: &Spanned<T>,
 ) -> Result<(), Problem> {
     if exprs.into_iter().any(|expr| expr.reads_run(&[])) {
         let why = "this is worked out before there is a run, so it can use only the names drawn before it";
-        Err(problem(place, why))
+        Err(problem(spanned, why))
     } else {
         Ok(())
     }

@@ -13,7 +13,7 @@ use faultline_systems::text::shortened;
 use crate::{Selection, deeper, questions_of, sweeps_of};
 
 /// The paths and texts of the files of edits.
-fn files_of(files: &Files) -> impl Iterator<Item = (&String, &String)> {
+fn edit_files(files: &Files) -> impl Iterator<Item = (&String, &String)> {
     let prefix = format!("{FOLDER}/");
     let in_folder = files.range(prefix.clone()..);
     let in_folder = in_folder.take_while(move |(path, _)| path.starts_with(&prefix));
@@ -25,7 +25,7 @@ pub fn edits_of(files: &Files, lesson: &Lesson) -> Option<Edits> {
     // A story shares the slug of its base lesson but has its own steps, so the lesson's edits do
     // not apply.
     let slug = Some(&lesson.slug).filter(|_| lesson.story.is_none())?;
-    let mentions = files_of(files).filter(|(_, text)| text.contains(slug));
+    let mentions = edit_files(files).filter(|(_, text)| text.contains(slug));
     let mut all = mentions.filter_map(|(_, text)| Edits::from_text(text).ok());
     all.find(|edits| edits.lesson == *slug && edits.story.is_none())
 }
@@ -33,7 +33,7 @@ pub fn edits_of(files: &Files, lesson: &Lesson) -> Option<Edits> {
 /// A course's edits, applied.
 #[derive(Default)]
 pub struct Applied {
-    /// The lessons that have any.
+    /// The lessons that have edits.
     pub lessons: Vec<Edited>,
     /// Problems that prevent publication.
     pub errors: Vec<Diagnostic>,
@@ -45,7 +45,7 @@ impl Selection {
     /// Whether the course has any file of edits.
     #[doc(hidden)]
     pub fn has_edits(&self) -> bool {
-        files_of(&self.files).next().is_some()
+        edit_files(&self.files).next().is_some()
     }
 
     /// The course without its edits.
@@ -53,7 +53,7 @@ impl Selection {
     #[must_use]
     pub fn without_edits(&self) -> Self {
         let mut selection = self.clone();
-        let paths: Vec<_> = files_of(&self.files).map(|(path, _)| path).collect();
+        let paths: Vec<_> = edit_files(&self.files).map(|(path, _)| path).collect();
         selection.files.retain(|path, _| !paths.contains(&path));
         selection
     }
@@ -68,7 +68,8 @@ impl Selection {
         selection
     }
 
-    /// A lesson of the course [without edits](Self::without_edits), ready to take some.
+    /// A lesson of the course [without edits](Self::without_edits), with everything needed to apply
+    /// edits to it.
     #[doc(hidden)]
     pub fn original(&self, lesson: &Lesson) -> Option<Original> {
         let files = &self.files;
@@ -102,9 +103,9 @@ impl Selection {
             return applied;
         }
         let unedited = self.without_edits();
-        let mut taken = Vec::<(String, &str)>::new();
-        for (path, text) in files_of(&self.files) {
-            let whole = |message: String| Diagnostic {
+        let mut files_by_lesson = Vec::<(String, &str)>::new();
+        for (path, text) in edit_files(&self.files) {
+            let file_diagnostic = |message: String| Diagnostic {
                 file: path.clone(),
                 line: 1,
                 column: 1,
@@ -124,25 +125,26 @@ impl Selection {
             if edits.story.is_some() {
                 let message =
                     "this is a story; to publish it, export it from the editor as a lesson folder";
-                applied.errors.push(whole(message.to_owned()));
-            } else if let Some((_, other)) = taken.iter().find(|(other, _)| other == slug) {
+                applied.errors.push(file_diagnostic(message.to_owned()));
+            } else if let Some((_, other)) = files_by_lesson.iter().find(|(other, _)| other == slug)
+            {
                 let message =
                     format!("{other} already has the edits of {slug}; keep one of the two files");
-                applied.errors.push(whole(message));
+                applied.errors.push(file_diagnostic(message));
             } else if let Some(original) = original {
                 applied.add(path, text, original.apply(&edits));
             } else if !self.known().contains(&**slug) {
                 let hint = did_you_mean(slug, self.known());
-                applied
-                    .errors
-                    .push(whole(format!("there is no lesson {slug:?}{hint}")));
+                applied.errors.push(file_diagnostic(format!(
+                    "there is no lesson {slug:?}{hint}"
+                )));
             } else if !self.slugs().contains(&**slug) {
                 let message = format!(
                     "these edits are not used, because {slug} is not in the course; see `include` in course.toml"
                 );
-                applied.warnings.push(whole(message));
+                applied.warnings.push(file_diagnostic(message));
             }
-            taken.push((edits.lesson, path));
+            files_by_lesson.push((edits.lesson, path));
         }
         applied
     }

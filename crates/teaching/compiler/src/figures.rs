@@ -41,17 +41,19 @@ impl Number {
         (self.value - exact).abs() <= self.tolerance * (1.0 + 1e-9)
     }
 
-    /// Whether it quotes another number, perhaps rounded or in another unit of time.
+    /// Whether this number quotes another, perhaps rounded or in another unit of time.
     fn quotes(&self, other: &Number) -> bool {
         match (self.unit, other.unit) {
             (Unit::Seconds, Unit::Milliseconds) => self.rounds(other.value / 1e3),
             (Unit::Milliseconds, Unit::Seconds) => self.rounds(other.value * 1e3),
-            (own, its) => (own == its || its == Unit::None) && self.rounds(other.value),
+            (unit, other_unit) => {
+                (unit == other_unit || other_unit == Unit::None) && self.rounds(other.value)
+            }
         }
     }
 
-    /// Whether it states a metric's value. Metrics count time in milliseconds, and a share may be
-    /// a fraction.
+    /// Whether this number states a metric's value. Metrics count time in milliseconds, and a share
+    /// may be a fraction.
     fn states(&self, metric: f64) -> bool {
         match self.unit {
             Unit::Seconds => self.rounds(metric / 1e3) || self.rounds(metric),
@@ -99,7 +101,7 @@ fn numbers(text: &str) -> Vec<Number> {
             Some(Number {
                 text: text.to_owned(),
                 value: text.replace(',', "").parse().ok()?,
-                tolerance: (0..decimals).fold(0.5, |half, _| half / 10.0),
+                tolerance: (0..decimals).fold(0.5, |tolerance, _| tolerance / 10.0),
                 unit,
             })
         }));
@@ -108,7 +110,7 @@ fn numbers(text: &str) -> Vec<Number> {
 }
 
 /// The parts of a step's chart that its text may refer to.
-pub(crate) struct Charted {
+pub(crate) struct StepChart {
     pub step: usize,
     /// The labels that the text may highlight.
     pub labels: Vec<String>,
@@ -133,7 +135,7 @@ impl FigureCheck {
         &mut self,
         draft: &Draft,
         session: &Session,
-        chart: Option<&Charted>,
+        chart: Option<&StepChart>,
         painted: Option<&Painted>,
         diagnostics: &mut Diagnostics,
     ) {
@@ -162,9 +164,9 @@ impl FigureCheck {
         let unchecked = match painted {
             Some(painted) => {
                 for problem in self.drawn.step(entry, &draft.lesson.steps[index], painted) {
-                    draft.fault_step(index, &problem, diagnostics);
+                    draft.report_step(index, &problem, diagnostics);
                 }
-                known.extend(drawn::drawn(&painted.laptop));
+                known.extend(drawn::numbers_in_picture(&painted.laptop));
                 asides_at(&draft.lesson.steps, index)
             }
             None => text,
@@ -189,8 +191,8 @@ impl FigureCheck {
 
 const NOT_IN_TEXT: &str = "this step's text does not contain these words";
 
-/// The number in a figure's words.
-fn stated(says: &str, text: &str) -> Result<Number, &'static str> {
+/// The single number in a figure's phrase `says`, which must occur in the step's `text`.
+fn number_in_phrase(says: &str, text: &str) -> Result<Number, &'static str> {
     match &numbers(says)[..] {
         _ if !text.contains(says) => Err(NOT_IN_TEXT),
         [number] => Ok(number.clone()),
@@ -199,11 +201,11 @@ fn stated(says: &str, text: &str) -> Result<Number, &'static str> {
 }
 
 /// Checks words that quote a point of a sweep, in the chart's unit or the metric's.
-pub(crate) fn misquotation(says: &str, text: &str, [shown, metric]: [f64; 2]) -> Option<String> {
-    match stated(says, text) {
-        Ok(number) if number.rounds(shown) || number.states(metric) => None,
+pub(crate) fn misquotation(says: &str, text: &str, [charted, metric]: [f64; 2]) -> Option<String> {
+    match number_in_phrase(says, text) {
+        Ok(number) if number.rounds(charted) || number.states(metric) => None,
         Ok(_) => Some(format!(
-            "the text says {says:?}, but the sweep gives {shown}"
+            "the text says {says:?}, but the sweep gives {charted}"
         )),
         Err(problem) => Some(problem.to_owned()),
     }
@@ -212,7 +214,7 @@ pub(crate) fn misquotation(says: &str, text: &str, [shown, metric]: [f64; 2]) ->
 /// Checks a declared figure against the run, and returns the problem, if any.
 fn problem(figure: &FigureEntry, text: &str, session: &Session) -> Option<String> {
     let says = figure.says.get_ref();
-    let number = match stated(says, text) {
+    let number = match number_in_phrase(says, text) {
         Ok(number) => number,
         Err(problem) => return Some(problem.to_owned()),
     };
@@ -257,12 +259,13 @@ fn sources(session: &Session, step: &Step) -> Vec<Number> {
         texts.extend(sentences::headline(view));
         texts.extend(sentences::panel(&view.stage.clone().into()));
     }
-    texts.extend(given(session, step));
+    texts.extend(given_texts(session, step));
     texts.iter().flat_map(|text| numbers(text)).collect()
 }
 
-/// The run's set-up, and what the step's button will do.
-fn given(session: &Session, step: &Step) -> Vec<String> {
+/// Texts whose numbers are inputs rather than measurements: the run's set-up, and what the step's
+/// button will do.
+fn given_texts(session: &Session, step: &Step) -> Vec<String> {
     let mut texts: Vec<String> = Vec::new();
     for pane in 0..session.pane_count() {
         let values = session.lab(pane).values();
@@ -277,7 +280,7 @@ fn given(session: &Session, step: &Step) -> Vec<String> {
                 .map(ToString::to_string),
         );
     }
-    texts.extend(set_up(&session.run()));
+    texts.extend(setup_texts(&session.run()));
     let Action {
         run,
         set,
@@ -286,18 +289,23 @@ fn given(session: &Session, step: &Step) -> Vec<String> {
         code,
         ..
     } = &step.action;
-    texts.extend(run.iter().flat_map(set_up));
+    texts.extend(run.iter().flat_map(setup_texts));
     texts.extend(set.iter().map(|(_, value)| value.clone()));
     texts.extend(commands.iter().chain([play, code]).cloned());
     texts.extend(step.checks.iter().map(|check| check.says.clone()));
     texts
 }
 
-fn set_up(run: &Run) -> Vec<String> {
+fn setup_texts(run: &Run) -> Vec<String> {
     let time = |nanos| Span::from_nanos(nanos).to_string();
     let mut texts = vec![time(run.at), run.code.clone()];
-    let own = run.panes.iter().flat_map(|pane| &pane.set);
-    texts.extend(run.params.iter().chain(own).map(|(_, value)| value.clone()));
+    let pane_params = run.panes.iter().flat_map(|pane| &pane.set);
+    texts.extend(
+        run.params
+            .iter()
+            .chain(pane_params)
+            .map(|(_, value)| value.clone()),
+    );
     for command in &run.commands {
         texts.extend([time(command.at), command.text.clone()]);
     }
@@ -329,7 +337,7 @@ mod tests {
 
     #[test]
     fn a_quotation_may_round_and_convert_but_not_differ() {
-        let quotes = |own, other| numbers(own)[0].quotes(&numbers(other)[0]);
+        let quotes = |text, other| numbers(text)[0].quotes(&numbers(other)[0]);
         assert!(quotes("75%", "74.6%") && quotes("1.3 s", "1250ms") && quotes("500 ms", "0.5s"));
         assert!(!quotes("74%", "74.6%") && !quotes("74.6%", "75%") && !quotes("5 s", "5%"));
     }

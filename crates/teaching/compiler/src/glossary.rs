@@ -12,9 +12,9 @@ use toml::Spanned;
 use crate::Selection;
 use crate::draft::Draft;
 
-/// Characters of a name, a synonym or a keyword.
+/// The most characters in a name, a synonym or a keyword.
 const MAX_NAME: usize = 40;
-/// Characters of a definition.
+/// The most characters in a definition.
 const MAX_DEFINITION: usize = 400;
 
 /// The terms in alphabetical order, found by any form of any of their names or keywords.
@@ -73,9 +73,9 @@ impl Glossary {
                 .map_or("", String::as_str),
         };
         let file: Option<GlossaryFile> = manifest::read(&source, diagnostics);
-        let own = file.into_iter().flat_map(|file| file.terms);
-        let own = own.map(|entry| (entry.span(), entry.into_inner().split()));
-        let mut entries: Vec<_> = own.collect();
+        let own_terms = file.into_iter().flat_map(|file| file.terms);
+        let own_terms = own_terms.map(|entry| (entry.span(), entry.into_inner().split()));
+        let mut entries: Vec<_> = own_terms.collect();
         let inherited = inherited(selection, entries.iter().map(|(_, (term, _))| term));
         entries.extend(inherited.into_iter().map(|entry| (0..0, entry)));
         entries.sort_by_cached_key(|(_, (term, _))| term.id());
@@ -197,10 +197,10 @@ impl Glossary {
 /// The built-in terms and their keywords, without the names that the course's own terms have taken.
 fn inherited<'a>(
     selection: &Selection,
-    own: impl Iterator<Item = &'a Term>,
+    own_terms: impl Iterator<Item = &'a Term>,
 ) -> Vec<(Term, Vec<String>)> {
     let names = |term: &'a Term| term.names().map(str::to_lowercase).chain([term.id()]);
-    let taken: BTreeSet<_> = own.flat_map(names).collect();
+    let taken: BTreeSet<_> = own_terms.flat_map(names).collect();
     let is_free = |name: &String| !taken.contains(&name.to_lowercase());
     let text = selection.base.get(GLOSSARY_FILE);
     let file = text.and_then(|text| toml::from_str::<GlossaryFile>(text).ok());

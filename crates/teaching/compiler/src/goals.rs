@@ -29,7 +29,8 @@ const MAX_GOALS: usize = 20;
 /// A byte range of the file, and an error message.
 pub(crate) type Problem = (Range<usize>, String);
 
-/// A goal with the place of its id in the file; none for a puzzle that the file does not mention.
+/// A goal with the byte range of its id in the file; none for a puzzle that the file does not
+/// mention.
 type Located = (Goal, Option<Range<usize>>);
 
 /// The goals of a lesson that was compiled from these files: those of its steps in order, and then
@@ -79,25 +80,25 @@ pub(crate) fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics
             ) {
                 continue;
             }
-            let place = entry.id.span();
+            let id_span = entry.id.span();
             let goal = match Reader::new(files, lesson, system, &entry).goal(&terms, &mut puzzles) {
                 Ok(goal) if is_incident => {
-                    incident::adapt(goal, system).map_err(|why| (place.clone(), why))
+                    incident::adapt(goal, system).map_err(|why| (id_span.clone(), why))
                 }
                 other => other,
             };
             match goal {
                 Ok(goal) if goals.iter().any(|(other, _)| other.id == goal.id) => {
-                    diagnostics.add(&source, place, format!("duplicate goal {:?}", goal.id));
+                    diagnostics.add(&source, id_span, format!("duplicate goal {:?}", goal.id));
                 }
                 Ok(_) if goals.len() == MAX_GOALS => {
                     diagnostics.add(
                         &source,
-                        place,
+                        id_span,
                         format!("a lesson may have at most {MAX_GOALS} goals"),
                     );
                 }
-                Ok(goal) => goals.push((goal, Some(place))),
+                Ok(goal) => goals.push((goal, Some(id_span))),
                 Err((span, message)) => diagnostics.add(&source, span, message),
             }
         }

@@ -1,5 +1,5 @@
-//! Which sentences are shown while a lesson plays into its first step, and whether they are true
-//! of the picture all that time.
+//! A lesson's lead-in is the part of its run that plays before the first step. This module reads
+//! which sentences are shown during it, and checks that they are true of the picture throughout.
 
 use faultline_curriculum::sentences::{is_question, split};
 use faultline_curriculum::{Inline, Lesson, Step};
@@ -52,7 +52,7 @@ pub(crate) fn check(draft: &Draft, mut session: Session, diagnostics: &mut Diagn
         return;
     };
     let sentences = split(&step.say);
-    let Some(shown) = sentences.get(..*count.get_ref()) else {
+    let Some(visible) = sentences.get(..*count.get_ref()) else {
         let message = format!(
             "lead_in_sentences is {}, but the first step's narration has only {}",
             count.get_ref(),
@@ -74,7 +74,7 @@ pub(crate) fn check(draft: &Draft, mut session: Session, diagnostics: &mut Diagn
         };
         let painted = Painted::of(&scene);
         problems.extend(
-            shown
+            visible
                 .iter()
                 .enumerate()
                 .find_map(|(index, sentence)| Some((index, problem(sentence, entry, &painted)?))),
@@ -105,7 +105,7 @@ fn problem(sentence: &[Inline], entry: &StepEntry, painted: &Painted) -> Option<
     let is_missing = |bold: &String| {
         let is_highlighted = |contents: &Contents| contents.highlighted.contains(bold);
         let is_in_program = shows_program && session.code().contains(bold);
-        !is_in_program && painted.lacks(&is_highlighted).is_some()
+        !is_in_program && painted.why_missing(&is_highlighted).is_some()
     };
     let missing = step.marks().into_iter().find(is_missing);
     let missing = missing.or_else(|| undrawn_numbers(entry, &step, painted).into_iter().next())?;

@@ -200,7 +200,7 @@ fn lint_lessons(
             sliders::check(&selection.files, draft, &mut diagnostics);
             if let Some(runner) = engine.and_then(Engine::runner) {
                 for suite in draft.lesson.suites.iter() {
-                    suites::try_out(&draft.lesson, suite, runner, &mut diagnostics);
+                    suites::smoke_test(&draft.lesson, suite, runner, &mut diagnostics);
                 }
             }
         }

@@ -9,7 +9,7 @@ const NODE_NOUNS: [&str; 7] = [
     "node", "nodes", "server", "replica", "worker", "client", "shard",
 ];
 
-/// The text that stands beside the picture without a click.
+/// The step's headline and narration, which are visible beside the picture without a click.
 pub(crate) fn visible_text(step: &Step) -> String {
     format!("{}\n{}", step.event, plain(&step.say))
 }
@@ -35,7 +35,7 @@ pub(crate) fn problems(lesson: &Lesson, painted: &Painted) -> Vec<String> {
 fn missing_highlight(bold: &str, painted: &Painted) -> Option<String> {
     let is_highlighted =
         |contents: &Contents| contents.highlighted.iter().any(|label| label == bold);
-    let why = painted.lacks(&is_highlighted)?;
+    let why = painted.why_missing(&is_highlighted)?;
     let lacking = if is_highlighted(&painted.laptop) {
         &painted.phone
     } else {
@@ -64,7 +64,7 @@ fn missing_nodes(text: &str, painted: &Painted) -> Vec<String> {
             contents.nodes.contains(&names[0])
                 || names.iter().any(|name| contents.text_with(name).is_some())
         };
-        problems.extend(painted.lacks(&is_drawn).map(|why| {
+        problems.extend(painted.why_missing(&is_drawn).map(|why| {
             format!(
                 "the text names node {name}, but {why}; show the node, or move the sentence to a \
                  later paragraph, which goes under Why?"
@@ -79,7 +79,7 @@ fn missing_nodes(text: &str, painted: &Painted) -> Vec<String> {
 
 /// Whether a text uses a word as a node's name, rather than as a number or an ordinary word.
 fn names_node(text: &str, name: &str) -> bool {
-    let is_code = name.starts_with(char::is_alphabetic) && name.ends_with(char::is_numeric);
+    let is_identifier = name.starts_with(char::is_alphabetic) && name.ends_with(char::is_numeric);
     let is_short = name.chars().count() == 1 || name.chars().all(char::is_numeric);
     !name.is_empty()
         && text.match_indices(name).any(|(at, _)| {
@@ -94,7 +94,7 @@ fn names_node(text: &str, name: &str) -> bool {
                     .iter()
                     .any(|noun| noun.eq_ignore_ascii_case(previous))
             } else {
-                is_code
+                is_identifier
                     || (name.starts_with(char::is_uppercase)
                         && previous.ends_with(char::is_alphabetic))
             }

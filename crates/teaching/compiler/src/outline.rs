@@ -10,7 +10,7 @@ use crate::{Selection, goals_of, incidents_about, practice_of, questions_of};
 impl Selection {
     /// The outline of the course that was compiled from this selection.
     pub fn outline(&self, course: &Course) -> Outline {
-        let file = self.home_file();
+        let file = self.effective_course_file();
         let debriefs = Debriefs::of(&self.files);
         let lesson = |lesson: &Lesson| {
             let goals = goals_of(&self.files, lesson).into_iter();

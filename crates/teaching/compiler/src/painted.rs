@@ -11,9 +11,9 @@ use crate::screens::{self, Screen};
 #[derive(Default)]
 pub(crate) struct Contents {
     pub texts: Vec<String>,
-    /// The names of the nodes that it draws as such.
+    /// The names of the nodes that the view draws as nodes.
     pub nodes: Vec<String>,
-    /// Those of the narration's bold words that change how it is painted.
+    /// The narration's bold words that change how the view is painted.
     pub highlighted: Vec<String>,
 }
 
@@ -44,18 +44,18 @@ impl Contents {
     }
 
     /// The first text that has these whole words in it.
-    pub fn text_with(&self, wanted: &str) -> Option<&String> {
-        let wanted = words(wanted);
+    pub fn text_with(&self, phrase: &str) -> Option<&String> {
+        let phrase = words(phrase);
         self.texts.iter().find(|text| {
-            !wanted.is_empty()
+            !phrase.is_empty()
                 && words(text)
-                    .windows(wanted.len())
-                    .any(|some| some == wanted.as_slice())
+                    .windows(phrase.len())
+                    .any(|window| window == phrase.as_slice())
         })
     }
 }
 
-/// A text without its case and punctuation.
+/// Splits a text into lower-case words, without punctuation.
 pub(crate) fn words(text: &str) -> Vec<String> {
     let words = text.split(|c: char| !c.is_alphanumeric());
     words
@@ -86,8 +86,9 @@ impl<'a> Painted<'a> {
         }
     }
 
-    /// Says where something is drawn instead, unless both screens have it.
-    pub fn lacks(&self, has: &dyn Fn(&Contents) -> bool) -> Option<&'static str> {
+    /// Returns `None` if both screens satisfy `has`. Otherwise, returns a clause for an error
+    /// message that says where the item is drawn, if anywhere.
+    pub fn why_missing(&self, has: &dyn Fn(&Contents) -> bool) -> Option<&'static str> {
         match (has(&self.laptop), has(&self.phone)) {
             (true, true) => None,
             (true, false) => Some("it is drawn on a laptop but not on a phone"),

@@ -35,7 +35,7 @@ impl Selection {
         let file = if has_own_lessons {
             CourseFile::of(&self.files)
         } else {
-            self.home_file()
+            self.effective_course_file()
         };
         let (plans, paths): (Vec<_>, Vec<_>) = file.paths.into_iter().partition(|entry| entry.plan);
         let path = |entry: PathEntry| Path {
@@ -45,7 +45,7 @@ impl Selection {
             lessons: entry.lessons.into_iter().map(Text::into_inner).collect(),
         };
         // Without one of its lessons, a path would not be what its title promises.
-        let is_whole = |path: &Path| {
+        let is_complete = |path: &Path| {
             path.lessons
                 .iter()
                 .all(|slug| course.lesson(slug).is_some())
@@ -53,8 +53,8 @@ impl Selection {
         let main_part =
             |lesson: &Lesson| Some((lesson.slug.clone(), deeper::main_part(&self.files, lesson)?));
         Roadmap {
-            paths: paths.into_iter().map(path).filter(is_whole).collect(),
-            plans: plans.into_iter().map(path).filter(is_whole).collect(),
+            paths: paths.into_iter().map(path).filter(is_complete).collect(),
+            plans: plans.into_iter().map(path).filter(is_complete).collect(),
             main_parts: course.lessons.iter().filter_map(main_part).collect(),
         }
     }
@@ -70,21 +70,22 @@ pub(crate) fn check(selection: &Selection, course: &Course, diagnostics: &mut Di
     let known = selection.known();
     for (index, path) in paths.iter().enumerate() {
         check_slugs(&path.lessons, &known, &source, diagnostics);
-        let mut fault = |at: &Text, message: String| diagnostics.add(&source, at.span(), message);
+        let mut report = |at: &Text, message: String| diagnostics.add(&source, at.span(), message);
         if let Some(problem) = path.problem(&paths[..index]) {
-            fault(&path.id, problem);
+            report(&path.id, problem);
         }
-        for (name, text, most) in [("title", &path.title, 60), ("summary", &path.summary, 200)] {
-            if let Some(problem) = text_problem(text.get_ref(), most) {
-                fault(text, format!("a path's {name} {problem}"));
+        for (name, text, max_chars) in [("title", &path.title, 60), ("summary", &path.summary, 200)]
+        {
+            if let Some(problem) = text_problem(text.get_ref(), max_chars) {
+                report(text, format!("a path's {name} {problem}"));
             }
         }
-        for (place, name) in path.lessons.iter().enumerate() {
-            let mut later = path.lessons[place + 1..].iter().map(Text::get_ref);
+        for (position, name) in path.lessons.iter().enumerate() {
+            let mut later = path.lessons[position + 1..].iter().map(Text::get_ref);
             if let Some(lesson) = course.lesson(name.get_ref())
                 && let Some(late) = later.find(|slug| lesson.requires.contains(slug))
             {
-                fault(
+                report(
                     name,
                     format!(
                         "{:?} must come after its prerequisite {late:?}",

@@ -16,12 +16,12 @@ use faultline_view::picture::says;
 use toml::Spanned;
 
 use crate::draft::Draft;
-use crate::figures::{Charted, FigureCheck};
+use crate::figures::{FigureCheck, StepChart};
 use crate::painted::Painted;
 use crate::scene::Scene;
 use crate::{captions, lead_in, mentions, screens};
 
-/// Events one button may take; a browser takes seconds for that many.
+/// The most events that one button may take. A browser needs seconds for that many.
 const MAX_EVENTS: u64 = 20_000_000;
 
 /// Plays the steps in order. A step's checks must fail before its button is pressed and hold once
@@ -32,7 +32,7 @@ const MAX_EVENTS: u64 = 20_000_000;
 pub(crate) fn play(
     course: &Course,
     draft: &Draft,
-    charts: &[Charted],
+    charts: &[StepChart],
     engine: Option<&dyn Engine>,
     watch: &mut dyn FnMut(&Scene),
     diagnostics: &mut Diagnostics,
@@ -50,24 +50,24 @@ pub(crate) fn play(
         // The page's build has no engine, so lessons with code are left to lint, which has one.
         return;
     }
-    let mut rehearsal = Rehearsal {
+    let mut playthrough = Playthrough {
         draft,
         engine,
         diagnostics,
         recordings: Vec::new(),
     };
-    let Some(mut session) = rehearsal.open(course) else {
+    let Some(mut session) = playthrough.open(course) else {
         return;
     };
     if draft.manifest.lead_in_sentences.is_some()
-        && let Some(opening) = rehearsal.open(course)
+        && let Some(opening) = playthrough.open(course)
     {
-        lead_in::check(draft, opening, rehearsal.diagnostics);
+        lead_in::check(draft, opening, playthrough.diagnostics);
     }
     let mut figures = FigureCheck::default();
     for (index, step) in draft.manifest.steps.get_ref().iter().enumerate() {
         let chart = charts.iter().find(|chart| chart.step == index);
-        rehearsal.check_staging(&session, step);
+        playthrough.check_staging(&session, step);
         let goal = draft
             .goals
             .iter()
@@ -88,98 +88,99 @@ pub(crate) fn play(
         let painted = checks_picture.then(|| Painted::of(&scene));
         if let Some(painted) = &painted {
             for problem in mentions::problems(&draft.lesson, painted) {
-                draft.fault_step(index, &problem, rehearsal.diagnostics);
+                draft.report_step(index, &problem, playthrough.diagnostics);
             }
         } else {
-            rehearsal.check_highlights(&session, index, chart);
+            playthrough.check_highlights(&session, index, chart);
         }
         figures.step(
             draft,
             &session,
             chart,
             painted.as_ref(),
-            rehearsal.diagnostics,
+            playthrough.diagnostics,
         );
         watch(&scene);
-        if !rehearsal.step(&mut session, step) {
+        if !playthrough.step(&mut session, step) {
             // Later steps would only report consequences of this failure.
             return;
         }
-        for (place, problem) in captions::problems(step, &session) {
-            rehearsal.diagnostics.add(&draft.toml, place, problem);
+        for (location, problem) in captions::problems(step, &session) {
+            playthrough.diagnostics.add(&draft.toml, location, problem);
         }
         session.finish_step();
     }
     for (entry, puzzle) in draft.manifest.puzzles.iter().zip(puzzles) {
-        rehearsal.puzzle(course, &entry.property, puzzle);
+        playthrough.puzzle(course, &entry.property, puzzle);
     }
     for (entry, action) in draft.manifest.failures.iter().zip(failures) {
-        let Some(mut session) = rehearsal.open(course) else {
+        let Some(mut session) = playthrough.open(course) else {
             return;
         };
-        let acted = session.act_in(Panes::All, action);
-        rehearsal.go_on(&mut session, &entry.button, acted);
+        let action_result = session.act_in(Panes::All, action);
+        playthrough.play_after_action(&mut session, &entry.button, action_result);
     }
 }
 
 /// Takes a lesson's steps as a learner would, and notes where they break its promises.
-struct Rehearsal<'a, 'd, 'f> {
+struct Playthrough<'a, 'd, 'f> {
     draft: &'a Draft<'d>,
     engine: Option<&'a dyn Engine>,
     diagnostics: &'f mut Diagnostics,
-    /// Steps and failures often return to a run that has been recorded.
+    /// A cache of recordings, because steps and failure buttons often return to a run that has been
+    /// recorded.
     recordings: Vec<(RecordingRequest, Recorded)>,
 }
 
-impl Rehearsal<'_, '_, '_> {
-    fn at<T>(&mut self, place: &Spanned<T>, message: String) {
+impl Playthrough<'_, '_, '_> {
+    fn report<T>(&mut self, location: &Spanned<T>, message: String) {
         self.diagnostics
-            .add(&self.draft.toml, place.span(), message);
+            .add(&self.draft.toml, location.span(), message);
     }
 
     fn open(&mut self, course: &Course) -> Option<Session> {
-        let place = &self.draft.manifest.system;
+        let location = &self.draft.manifest.system;
         match Session::open(course, self.draft.lesson.opening.clone()) {
             Ok(mut session) if session.is_settled() => {
-                self.record(&mut session, place).then_some(session)
+                self.record(&mut session, location).then_some(session)
             }
             Ok(_) => {
                 let message = "the opening takes too many events: open at an earlier time, or make the run \
                      smaller";
-                self.at(place, message.to_owned());
+                self.report(location, message.to_owned());
                 None
             }
             Err(error) => {
-                self.at(place, format!("fails to open: {error}"));
+                self.report(location, format!("fails to open: {error}"));
                 None
             }
         }
     }
 
     /// Reports highlighted words of the narration that are nowhere on the stage.
-    fn check_highlights(&mut self, session: &Session, index: usize, chart: Option<&Charted>) {
+    fn check_highlights(&mut self, session: &Session, index: usize, chart: Option<&StepChart>) {
         let views: Vec<_> = (0..session.pane_count())
             .map(|pane| session.view(pane))
             .collect();
         let mechanism = screens::mechanism_texts(session);
-        let is_said = |words: &str| {
+        let is_on_stage = |phrase: &str| {
             if let Some(chart) = chart {
                 return chart
                     .labels
                     .iter()
-                    .any(|label| label.eq_ignore_ascii_case(words));
+                    .any(|label| label.eq_ignore_ascii_case(phrase));
             }
-            views.iter().any(|view| says(view, words))
+            views.iter().any(|view| says(view, phrase))
                 || mechanism
                     .iter()
-                    .any(|text| text.eq_ignore_ascii_case(words))
+                    .any(|text| text.eq_ignore_ascii_case(phrase))
         };
         let step = &self.draft.lesson.steps[index];
-        for words in step.marks() {
+        for phrase in step.marks() {
             // A program is shown beside the stage, and is highlighted there.
-            if !is_said(&words) && !session.code().contains(&words) {
+            if !is_on_stage(&phrase) && !session.code().contains(&phrase) {
                 let message = format!(
-                    "the narration of {:?} highlights {words:?}, which is not on the stage at \
+                    "the narration of {:?} highlights {phrase:?}, which is not on the stage at \
                      that point",
                     step.id
                 );
@@ -195,7 +196,7 @@ impl Rehearsal<'_, '_, '_> {
             && !panes().any(|id| id == follow.get_ref())
         {
             let allowed = listed(panes());
-            self.at(follow, format!("there is no such pane; allowed: {allowed}"));
+            self.report(follow, format!("there is no such pane; allowed: {allowed}"));
         }
         for part in &step.reveal {
             let mut parts = session
@@ -212,29 +213,29 @@ impl Rehearsal<'_, '_, '_> {
                     _ => listed(parts.iter().copied()),
                 };
                 let message = format!("the mechanism has no such part; allowed: {allowed}");
-                self.at(part, message);
+                self.report(part, message);
             }
         }
     }
 
     /// Plays one step; false if it does not work.
     fn step(&mut self, session: &mut Session, step: &StepEntry) -> bool {
-        let mut good = true;
+        let mut is_ok = true;
         if step.by_code {
             let mut suites = self.draft.lesson.suites.iter();
             let has_suite = suites.any(|suite| suite.step == *step.id.get_ref());
-            good = has_suite || self.refuses_wrong(session, step);
-            good &= self.write(session, step);
+            is_ok = has_suite || self.rejects_wrong_programs(session, step);
+            is_ok &= self.install_solution(session, step);
         } else {
             for (check, status) in step.checks.iter().zip(session.check_status()) {
                 if status.holds && !check.already {
-                    good = false;
+                    is_ok = false;
                     let message = format!(
                         "this check passes before the step's button is pressed{}: check \
                          something that the button changes, or set already = true",
-                        found(status.found.as_ref())
+                        found_suffix(status.found.as_ref())
                     );
-                    self.at(&check.metric, message);
+                    self.report(&check.metric, message);
                 }
             }
         }
@@ -243,55 +244,55 @@ impl Rehearsal<'_, '_, '_> {
         }
         for (check, status) in step.checks.iter().zip(session.check_status()) {
             if !status.holds {
-                good = false;
+                is_ok = false;
                 let message = format!(
                     "this check fails after the step's button has played{}",
-                    found(status.found.as_ref())
+                    found_suffix(status.found.as_ref())
                 );
-                self.at(&check.metric, message);
+                self.report(&check.metric, message);
             }
         }
-        good
+        is_ok
     }
 
     /// Presses a step's button and plays for as long as it says; false if that is not possible.
     fn press(&mut self, session: &mut Session, step: &StepEntry) -> bool {
         let taken = session.take_step();
-        self.go_on(session, &step.id, taken)
+        self.play_after_action(session, &step.id, taken)
     }
 
     /// Plays on after a button was pressed; false if that is not possible.
-    fn go_on<T>(
+    fn play_after_action<T>(
         &mut self,
         session: &mut Session,
-        place: &Spanned<T>,
-        acted: Result<Span, RunError>,
+        location: &Spanned<T>,
+        action_result: Result<Span, RunError>,
     ) -> bool {
-        let span = match acted {
+        let span = match action_result {
             Ok(span) => span,
             Err(error) => {
-                self.at(place, format!("this button does not work: {error}"));
+                self.report(location, format!("this button does not work: {error}"));
                 return false;
             }
         };
-        if !self.record(session, place) {
+        if !self.record(session, location) {
             return false;
         }
         let to = session.now() + span;
         if span > Span::ZERO && to > session.end() {
             let message = format!("plays to {to}, past the lesson's end at {}", session.end());
-            self.at(place, message);
+            self.report(location, message);
             return false;
         }
         if !session.is_settled() || !session.seek(to, MAX_EVENTS).reached {
-            self.at(place, format!("takes more than {MAX_EVENTS} events"));
+            self.report(location, format!("takes more than {MAX_EVENTS} events"));
             return false;
         }
         true
     }
 
     /// Plays a puzzle: its property must hold without faults, and the par run must violate it.
-    fn puzzle(&mut self, course: &Course, place: &Text, puzzle: &Puzzle) {
+    fn puzzle(&mut self, course: &Course, location: &Text, puzzle: &Puzzle) {
         for (run, breaks) in [(puzzle.start(), false), (puzzle.par.clone(), true)] {
             let message = match attempt(course, run, puzzle) {
                 Err(error) => format!("fails to run: {error}"),
@@ -305,12 +306,12 @@ impl Rehearsal<'_, '_, '_> {
                 }
                 Ok(_) => "this property is violated without any faults".to_owned(),
             };
-            return self.at(place, message);
+            return self.report(location, message);
         }
     }
 
     /// Records the program if the session needs a new recording; false if that fails.
-    fn record<T>(&mut self, session: &mut Session, place: &Spanned<T>) -> bool {
+    fn record<T>(&mut self, session: &mut Session, location: &Spanned<T>) -> bool {
         let Some(recording) = session.wanted_recording() else {
             return true;
         };
@@ -325,17 +326,17 @@ impl Rehearsal<'_, '_, '_> {
         };
         let played = match recorded {
             Ok(recorded) => session.play(recorded).map_err(|error| error.to_string()),
-            Err(fault) => Err(format!("its program fails at {fault}")),
+            Err(program_error) => Err(format!("its program fails at {program_error}")),
         };
         if let Err(why) = played {
-            self.at(place, why);
+            self.report(location, why);
             return false;
         }
         true
     }
 
     /// Installs the solution as the session's program; false if it cannot be run.
-    fn write(&mut self, session: &mut Session, step: &StepEntry) -> bool {
+    fn install_solution(&mut self, session: &mut Session, step: &StepEntry) -> bool {
         let lesson = &self.draft.lesson;
         let solution = lesson.solution(
             lesson
@@ -343,26 +344,26 @@ impl Rehearsal<'_, '_, '_> {
                 .iter()
                 .find(|other| other.id == *step.id.get_ref()),
         );
-        let written = session.set_code(solution);
-        if let Err(error) = &written {
-            self.at(&step.id, format!("the solution cannot be run: {error}"));
+        let result = session.set_code(solution);
+        if let Err(error) = &result {
+            self.report(&step.id, format!("the solution cannot be run: {error}"));
         }
-        written.is_ok()
+        result.is_ok()
     }
 
     /// Tries the current program and the wrong ones; false if any passes the step or fails to run.
-    fn refuses_wrong(&mut self, session: &mut Session, step: &StepEntry) -> bool {
+    fn rejects_wrong_programs(&mut self, session: &mut Session, step: &StepEntry) -> bool {
         let before = (self.draft.toml.path, session.code().to_owned());
         let wrong = self.draft.wrong_programs.iter();
         let wrong = wrong.map(|program| (program.path, normalize(program.text)));
-        let mut good = true;
+        let mut is_ok = true;
         for (path, text) in std::iter::once(before).chain(wrong) {
             if session.set_code(&text).is_err() || !self.press(session, step) {
                 self.diagnostics.add_file(path, "this program does not run");
                 return false;
             }
             if session.step_holds() {
-                good = false;
+                is_ok = false;
                 let id = step.id.get_ref();
                 let message = if path == self.draft.toml.path {
                     format!("{id:?} passes before any code is written: add stricter checks")
@@ -372,7 +373,7 @@ impl Rehearsal<'_, '_, '_> {
                 self.diagnostics.add_file(path, message);
             }
         }
-        good
+        is_ok
     }
 }
 
@@ -384,7 +385,7 @@ fn attempt(course: &Course, run: Run, puzzle: &Puzzle) -> Result<Option<Attempt>
     Ok(puzzle.attempt(&session))
 }
 
-fn found(found: Option<&faultline_curriculum::Found>) -> String {
+fn found_suffix(found: Option<&faultline_curriculum::Found>) -> String {
     match found {
         Some(found) => format!(" (found: {found})"),
         None => " (no such value exists at that point)".to_owned(),

@@ -15,16 +15,17 @@ use faultline_systems::SystemInfo;
 use faultline_view::arrangement::Shown;
 use toml::Spanned;
 
-use crate::draw::{Vocabulary, before_run};
+use crate::draw::{Vocabulary, require_no_run_access};
 use crate::goals::Problem;
-use crate::goals::reader::{MAX_LINE, plain, problem};
+use crate::goals::reader::{MAX_LINE, checked_text, problem};
 
 const MAX_KINDS: usize = 12;
-/// The most mistakes of a kind. Together with the answer, they are the options of a vote.
+/// The most common mistakes that a kind of problem may list. Together with the answer, they are the
+/// options of a class vote.
 const MAX_MISTAKES: usize = 5;
 const MAX_UNIT: usize = 20;
 /// How many problems of each kind lint draws.
-const SAMPLE: u64 = 60;
+const SAMPLE_SIZE: u64 = 60;
 
 /// The practice problems of a lesson that was compiled from these files, if it has any.
 pub fn practice_of(files: &Files, lesson: &Lesson) -> Option<Topic> {
@@ -38,32 +39,32 @@ pub fn practice_of(files: &Files, lesson: &Lesson) -> Option<Topic> {
 
 /// Reports the mistakes that show without running anything.
 pub(crate) fn check(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) {
-    let (Some(source), Some((topic, places))) =
+    let (Some(source), Some((topic, id_spans))) =
         (source(files, lesson), read(files, lesson, diagnostics))
     else {
         return;
     };
-    for (kind, place) in topic.kinds.iter().zip(places) {
+    for (kind, id_span) in topic.kinds.iter().zip(id_spans) {
         if let Some(id) = &kind.step
             && lesson.steps.iter().all(|step| step.id != *id)
         {
-            diagnostics.add(&source, place, format!("lesson.toml has no step {id:?}"));
+            diagnostics.add(&source, id_span, format!("lesson.toml has no step {id:?}"));
         }
     }
 }
 
 /// Reports the kinds whose rule disagrees with the run, or that can be guessed.
 pub(crate) fn prove(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) {
-    let (Some(source), Some((topic, places)), Some(system)) = (
+    let (Some(source), Some((topic, id_spans)), Some(system)) = (
         source(files, lesson),
         read(files, lesson, &mut Diagnostics::default()),
         faultline_systems::find(&lesson.opening.system),
     ) else {
         return;
     };
-    for (kind, place) in topic.kinds.iter().zip(places) {
-        if let Err(defect) = survey::prove(&topic, kind, system, 1..=SAMPLE) {
-            diagnostics.add(&source, place, defect.to_string());
+    for (kind, id_span) in topic.kinds.iter().zip(id_spans) {
+        if let Err(defect) = survey::prove(&topic, kind, system, 1..=SAMPLE_SIZE) {
+            diagnostics.add(&source, id_span, defect.to_string());
         }
     }
 }
@@ -73,7 +74,7 @@ fn source<'a>(files: &'a Files, lesson: &Lesson) -> Option<Source<'a>> {
     Some(Source { path, text })
 }
 
-/// The kinds that can be read, with the place of each one's id.
+/// The kinds of problem that can be read, with the byte range of each one's id.
 fn read(
     files: &Files,
     lesson: &Lesson,
@@ -90,20 +91,20 @@ fn read(
         .map_err(|error| diagnostics.add_toml_error(&source, &error))
         .ok()?;
     let mut kinds: Vec<Kind> = Vec::new();
-    let mut places = Vec::new();
+    let mut id_spans = Vec::new();
     for entry in &file.kinds {
-        let place = entry.id.span();
+        let id_span = entry.id.span();
         match kind(entry, system) {
             Ok(kind) if kinds.iter().any(|other| other.id == kind.id) => {
-                diagnostics.add(&source, place, format!("duplicate kind {:?}", kind.id));
+                diagnostics.add(&source, id_span, format!("duplicate kind {:?}", kind.id));
             }
             Ok(_) if kinds.len() == MAX_KINDS => {
                 let why = format!("a lesson may have at most {MAX_KINDS} kinds of problem");
-                diagnostics.add(&source, place, why);
+                diagnostics.add(&source, id_span, why);
             }
             Ok(kind) => {
                 kinds.push(kind);
-                places.push(place);
+                id_spans.push(id_span);
             }
             Err((span, why)) => diagnostics.add(&source, span, why),
         }
@@ -114,7 +115,7 @@ fn read(
         system: system.name.to_owned(),
         kinds,
     };
-    (!topic.kinds.is_empty()).then_some((topic, places))
+    (!topic.kinds.is_empty()).then_some((topic, id_spans))
 }
 
 fn kind(entry: &file::Entry, system: &SystemInfo) -> Result<Kind, Problem> {
@@ -130,7 +131,7 @@ fn kind(entry: &file::Entry, system: &SystemInfo) -> Result<Kind, Problem> {
         return Err(problem(&entry.id, why));
     }
     let unit = match &entry.unit {
-        Some(unit) if entry.choices.is_empty() => plain(unit, MAX_UNIT)?,
+        Some(unit) if entry.choices.is_empty() => checked_text(unit, MAX_UNIT)?,
         Some(unit) => return Err(problem(unit, "a problem with choices has no unit")),
         None => String::new(),
     };
@@ -138,7 +139,7 @@ fn kind(entry: &file::Entry, system: &SystemInfo) -> Result<Kind, Problem> {
     let mut names = Vocabulary::new(system, &entry.definitions);
     let mut draw = names.draw(&entry.draw, &entry.params, &entry.timeline)?;
     let until = names.seconds(&entry.until)?;
-    before_run([&until], &entry.until)?;
+    require_no_run_access([&until], &entry.until)?;
     let observed = names.observe(&entry.observe)?;
     let observed_names: Vec<_> = entry.observe.keys().map(String::as_str).collect();
     let mut conditions = Vec::new();
@@ -156,10 +157,10 @@ fn kind(entry: &file::Entry, system: &SystemInfo) -> Result<Kind, Problem> {
         return Err(problem(&entry.answer, why));
     }
 
-    let after = names.with(&["answer"]);
+    let names_with_answer = names.with(&["answer"]);
     let mistake = |mistake: &file::Mistake| {
-        let say = after.with(&["choice"]).template(&mistake.say)?;
-        Ok((after.expression(&mistake.value)?, say))
+        let say = names_with_answer.with(&["choice"]).template(&mistake.say)?;
+        Ok((names_with_answer.expression(&mistake.value)?, say))
     };
     let choice = |choice: &file::Choice| {
         names.repeated(choice.each.as_ref(), choice.condition.as_ref(), |inner| {
@@ -172,10 +173,13 @@ fn kind(entry: &file::Entry, system: &SystemInfo) -> Result<Kind, Problem> {
         })
     };
     let show = entry.show.as_ref().map(|show| names.seconds(show));
-    let highlight = entry.highlight.as_ref().map(|words| after.template(words));
+    let highlight = entry
+        .highlight
+        .as_ref()
+        .map(|words| names_with_answer.template(words));
     Ok(Kind {
         id: id.clone(),
-        title: plain(&entry.title, MAX_LINE)?,
+        title: checked_text(&entry.title, MAX_LINE)?,
         step: entry.step.as_ref().map(|step| step.get_ref().clone()),
         at: names.seconds(&entry.at)?,
         show: show.transpose()?,
@@ -183,8 +187,8 @@ fn kind(entry: &file::Entry, system: &SystemInfo) -> Result<Kind, Problem> {
         ask: names.template(&entry.ask)?,
         choices: entry.choices.iter().map(choice).collect::<Result<_, _>>()?,
         rule: names.expression(&entry.rule)?,
-        result: after.template(&entry.result)?,
-        because: after.template(&entry.because)?,
+        result: names_with_answer.template(&entry.result)?,
+        because: names_with_answer.template(&entry.because)?,
         highlight: highlight.transpose()?,
         mistakes: entry
             .mistakes

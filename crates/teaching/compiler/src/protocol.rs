@@ -9,12 +9,12 @@ use faultline_session::playground;
 use faultline_systems::protocol::{FILE, Protocol};
 use faultline_systems::{SystemInfo, hosted, registry};
 
-/// Addresses that are neither a lesson nor a playground.
+/// Names that a protocol cannot have, because the site uses them as the addresses of other pages.
 const RESERVED: [&str; 2] = ["glossary", "history"];
 const NAME_MAX: usize = 30;
 
 /// Installs a folder's protocol under the name that its lesson gives it. `taken` has the names of
-/// the course's earlier protocols. False if the folder has one that cannot be used.
+/// the course's earlier protocols. Returns false if the folder has a protocol that cannot be used.
 pub(crate) fn install(
     folder: &Folder,
     manifest: &Manifest,

@@ -15,9 +15,9 @@ use toml::Spanned;
 
 /// The most questions of a lesson.
 const MAX_QUESTIONS: usize = 10;
-/// Characters of a question, and of its explanation.
+/// The most characters in a question, and in its explanation.
 const MAX_TEXT: usize = 400;
-/// Characters of an option.
+/// The most characters in an option.
 const MAX_OPTION: usize = 90;
 const MIN_OPTIONS: usize = 3;
 
@@ -124,9 +124,9 @@ impl Entry {
             let message = format!("a question must have {MIN_OPTIONS} or {MAX_OPTIONS} options");
             problems.push((self.options.span(), message));
         }
-        for (what, text, most) in texts {
-            if let Some(problem) = text_problem(text.get_ref(), most) {
-                problems.push((text.span(), format!("{what} {problem}")));
+        for (field, text, max_chars) in texts {
+            if let Some(problem) = text_problem(text.get_ref(), max_chars) {
+                problems.push((text.span(), format!("{field} {problem}")));
             }
         }
         if !options.contains(&self.answer) {

@@ -7,20 +7,20 @@ use faultline_view::arrangement::Shown;
 use faultline_view::display::{DisplayList, Rect, Size};
 use faultline_view::mechanism::Focus;
 
-use crate::figures::Charted;
+use crate::figures::StepChart;
 use crate::screens::{self, Canvas, GOAL_SCREENS, SCREENS, Screen};
 
-/// A step at rest, before the reader has touched it.
+/// A step's picture as it first appears, before the reader has done anything.
 pub struct Scene<'a> {
     /// The lesson's session at this step.
     pub session: &'a Session,
     /// The step's goal, and the session in which an attempt at it begins.
     pub(crate) goal: Option<(&'a Goal, &'a Session)>,
-    pub(crate) sweep: Option<&'a Charted>,
+    pub(crate) sweep: Option<&'a StepChart>,
 }
 
 impl Scene<'_> {
-    /// A laptop and a phone.
+    /// The two screens on which the scene is checked: a laptop and a phone.
     pub fn screens(&self) -> [Screen; 2] {
         if self.goal.is_some() || self.sweep.is_some() {
             [GOAL_SCREENS[0], GOAL_SCREENS[1]]
@@ -44,13 +44,13 @@ impl Scene<'_> {
 
     pub(crate) fn shown(&self, screen: &Screen) -> Shown {
         let choices = screen.choices(self.staged());
-        let of_goal = self.goal.map(|(goal, _)| goal.view);
-        of_goal
+        let goal_view = self.goal.map(|(goal, _)| goal.view);
+        goal_view
             .filter(|view| choices.contains(view))
             .unwrap_or(choices[0])
     }
 
-    /// Paints it in any view and with any highlights. A sweep has only its chart.
+    /// Paints the scene in any view and with any highlights. A sweep has only its chart.
     pub(crate) fn paint_as(
         &self,
         screen: &Screen,

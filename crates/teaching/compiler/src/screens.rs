@@ -15,13 +15,13 @@ use faultline_view::picture::{Stage, legend};
 use faultline_view::{View, comparison, legibility, mechanism};
 
 /// How many earlier moments of a step's run are painted, as playing shows them.
-const MOMENTS: u64 = 5;
+const EARLIER_MOMENTS: u64 = 5;
 
 /// The smallest stage that the page has on a screen, in the units of its pictures. A browser test
 /// checks the page against these sizes.
 #[derive(Clone, Copy, Debug)]
 pub struct Screen {
-    /// For messages and file names.
+    /// The screen's name in messages and file names.
     pub name: &'static str,
     /// The stage's width, and its width beside a program.
     pub widths: (f32, f32),
@@ -58,11 +58,11 @@ pub const SCREENS: [Screen; 6] = [
 pub struct Canvas {
     /// "mechanism", or the id of the pane whose result it is.
     pub name: String,
-    /// Where it stands on the stage.
+    /// The canvas's position and size on the stage.
     pub rect: Rect,
-    /// Its size in its own units.
+    /// The canvas's size in its own drawing units.
     pub size: Size,
-    /// The shapes painted on it.
+    /// The shapes painted on the canvas.
     pub list: DisplayList,
 }
 
@@ -83,10 +83,10 @@ impl Screen {
         if let Some(size) = self.workspace_of(session) {
             return size;
         }
-        let is_written = session
+        let shows_program = session
             .lesson()
             .is_some_and(|lesson| lesson.shows_program_at(session.step_index()));
-        let width = if is_written {
+        let width = if shows_program {
             self.widths.1
         } else {
             self.widths.0
@@ -144,20 +144,20 @@ impl Screen {
         focus: &Focus,
     ) -> Vec<Canvas> {
         let stacked = session.lesson().is_some_and(|lesson| lesson.stacked);
-        let places = Arrangement::new(self.stage(session), shown, views.len(), stacked);
+        let layout = Arrangement::new(self.stage(session), shown, views.len(), stacked);
         let canvas = |name: &str, rect: Rect, magnified: f32| Canvas {
             name: name.to_owned(),
             rect,
             size: Size::new(rect.width / magnified, rect.height / magnified),
             list: DisplayList::new(),
         };
-        let results = places.results.iter().enumerate();
+        let results = layout.results.iter().enumerate();
         let results = results.map(|(pane, rect)| canvas(session.pane_id(pane), *rect, 1.0));
         let mut canvases: Vec<Canvas> = results.collect();
         let sizes = canvases.iter().map(|canvas| canvas.size);
         let stage = Stage::new(views.iter().zip(sizes), &focus.marks);
         stage.paint(canvases.iter_mut().map(|canvas| &mut canvas.list));
-        if let Some(rect) = places.mechanism {
+        if let Some(rect) = layout.mechanism {
             let mut canvas = canvas("mechanism", rect, self.magnified);
             let view = &views[session.followed_pane()];
             mechanism::paint(view, canvas.size, focus, &mut canvas.list);
@@ -203,7 +203,10 @@ pub fn earlier_views(session: &Session) -> Vec<(Time, View)> {
     let mut lab = session.lab(session.followed_pane()).clone();
     let end = session.now();
     let moment = |index: u64| {
-        lab.seek(Time::from_nanos(end.as_nanos() / MOMENTS * index), u64::MAX);
+        lab.seek(
+            Time::from_nanos(end.as_nanos() / EARLIER_MOMENTS * index),
+            u64::MAX,
+        );
         for _ in 0..200 {
             if lab.pace().is_some() || lab.next_time().is_none_or(|next| next > end) {
                 break;
@@ -215,32 +218,32 @@ pub fn earlier_views(session: &Session) -> Vec<(Time, View)> {
         }
         (lab.now(), lab.view())
     };
-    (0..MOMENTS).map(moment).collect()
+    (0..EARLIER_MOMENTS).map(moment).collect()
 }
 
-/// Everything illegible on the current step's stage, on every screen.
+/// Describes everything that is illegible on the current step's stage, on every screen.
 pub fn faults(session: &Session) -> Vec<String> {
     let now = compared_views(session);
     let earlier = earlier_views(session);
     let mut faults = Vec::new();
-    let mut check = |place: &str, canvas: &Canvas| {
+    let mut check = |location: &str, canvas: &Canvas| {
         let found = legibility::faults(&canvas.list, canvas.size).into_iter();
-        faults.extend(found.map(|fault| format!("{place}, {}: {fault}", canvas.name)));
+        faults.extend(found.map(|fault| format!("{location}, {}: {fault}", canvas.name)));
     };
     for screen in SCREENS {
         if let Some(canvas) = screen.legend(session, &now[0]) {
             check(screen.name, &canvas);
         }
         for shown in screen.choices(session) {
-            let place = format!("{} ({shown:?})", screen.name);
+            let location = format!("{} ({shown:?})", screen.name);
             for mut canvas in screen.paint(session, &now, shown) {
-                check(&place, &canvas);
+                check(&location, &canvas);
                 if canvas.name != "mechanism" {
                     continue;
                 }
                 for (at, view) in &earlier {
                     mechanism::paint(view, canvas.size, &session.focus(), &mut canvas.list);
-                    check(&format!("{place} at {}", readable(*at)), &canvas);
+                    check(&format!("{location} at {}", readable(*at)), &canvas);
                 }
             }
         }
@@ -255,7 +258,8 @@ pub(crate) const GOAL_SCREENS: [Screen; 3] = [
     screen("presenter", (530.0, 530.0), 270.0, 1.13),
 ];
 
-/// Everything illegible wherever time waits in a goal's solution, on every screen.
+/// Describes everything that is illegible, on every screen, at each point where a goal's solution
+/// pauses.
 pub fn goal_faults(course: &Course, goal: &Goal, engine: Option<&dyn Engine>) -> Vec<String> {
     // A brief is played in the studio, which has a canvas of its own.
     if goal.kind() == Kind::Design {

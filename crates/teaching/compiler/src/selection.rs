@@ -69,19 +69,19 @@ impl Selection {
     /// # Errors
     /// An unknown name.
     pub fn keep_only(&mut self, names: &[String]) -> Result<(), String> {
-        let mut kept = BTreeSet::new();
+        let mut kept_slugs = BTreeSet::new();
         for name in names {
             if self.slugs().contains(&**name) {
-                kept.insert(name.clone());
+                kept_slugs.insert(name.clone());
                 continue;
             }
-            kept.extend(self.built_in(name).map_err(|_| {
+            kept_slugs.extend(self.built_in(name).map_err(|_| {
                 let hint = did_you_mean(name, self.known());
                 format!("{name:?} is not a lesson or a built-in track{hint}")
             })?);
             self.include(name)?;
         }
-        let is_kept = |path: &str| folder_of(path).is_none_or(|slug| kept.contains(slug));
+        let is_kept = |path: &str| folder_of(path).is_none_or(|slug| kept_slugs.contains(slug));
         let left_out = self.files.extract_if(.., |path, _| !is_kept(path));
         self.left_out.extend(left_out);
         Ok(())
@@ -105,7 +105,7 @@ impl Selection {
         &self.files
     }
 
-    /// The names of its lesson folders.
+    /// The names of the course's lesson folders.
     pub fn slugs(&self) -> BTreeSet<&str> {
         folders(&self.files)
     }
@@ -128,7 +128,7 @@ impl Selection {
         let former = self.former_tracks();
         let base = CourseFile::of(&self.base);
         for track in former.iter().chain(base.tracks()) {
-            match tracks.iter().position(|own| own.id == track.id) {
+            match tracks.iter().position(|existing| existing.id == track.id) {
                 Some(index) => {
                     if tracks[index].order.is_empty() {
                         tracks[index].order.clone_from(&track.order);
@@ -145,7 +145,7 @@ impl Selection {
     /// The `course.toml` whose paths and featured and optional lessons apply. The built-in one
     /// applies only to the unchanged course: a lesson that an instructor has picked may be
     /// homework, so it must not be optional or hidden behind the built-in paths.
-    pub(crate) fn home_file(&self) -> CourseFile {
+    pub(crate) fn effective_course_file(&self) -> CourseFile {
         let is_built_in = !self.files.contains_key(COURSE_FILE) && self.slugs() == self.known();
         CourseFile::of(if is_built_in { &self.base } else { &self.files })
     }
@@ -153,18 +153,21 @@ impl Selection {
     /// The tracks of earlier releases, if the course names any of them. Such a course was planned
     /// around that order of study, so it keeps all of it.
     pub(crate) fn former_tracks(&self) -> Vec<Track> {
-        let own = CourseFile::of(&self.files);
+        let own_file = CourseFile::of(&self.files);
         let mut named = self.names.clone();
-        named.extend(own.tracks().map(|track| track.id.clone()));
+        named.extend(own_file.tracks().map(|track| track.id.clone()));
         named.extend(
             self.slugs()
                 .iter()
                 .filter_map(|slug| self.setting(slug, "track")),
         );
-        [own.former_tracks, CourseFile::of(&self.base).former_tracks]
-            .into_iter()
-            .find(|former| former.iter().any(|track| named.contains(&track.id)))
-            .unwrap_or_default()
+        [
+            own_file.former_tracks,
+            CourseFile::of(&self.base).former_tracks,
+        ]
+        .into_iter()
+        .find(|former| former.iter().any(|track| named.contains(&track.id)))
+        .unwrap_or_default()
     }
 
     /// Reads a lesson's track or system from the matching line of its `lesson.toml`. Parsing every

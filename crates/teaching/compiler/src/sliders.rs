@@ -1,4 +1,5 @@
-//! The sliders of a lesson's steps: those in `lesson.toml`, and its article's where they are quick.
+//! Reads the sliders of a lesson's steps: those declared in `lesson.toml`, and those of its article
+//! whose runs are quick enough to recompute.
 
 use std::ops::Range;
 
@@ -19,7 +20,7 @@ use crate::{goals_of, is_withheld, sweeps_of};
 
 /// The most events in a whole run, over all its panes, for it to be recomputed while a slider is
 /// dragged.
-const QUICK_EVENTS: u64 = 50_000;
+const QUICK_EVENTS_MAX: u64 = 50_000;
 /// The most characters of a label, which stands beside the track on a phone.
 const MAX_LABEL: usize = 30;
 
@@ -46,14 +47,18 @@ pub fn sliders_of(files: &Files, lesson: &Lesson) -> Vec<StepSlider> {
         }
         let (stops, label, pane) = match &entry.slider {
             Some(SliderChoice::Off) => return None,
-            Some(SliderChoice::Own(own)) => {
-                let label = own.label.as_ref().map(|label| label.get_ref().clone());
-                (rules.own(step, &run, own).ok()?, label, text(&own.pane))
+            Some(SliderChoice::Own(declared)) => {
+                let label = declared.label.as_ref().map(|label| label.get_ref().clone());
+                (
+                    rules.declared_stops(step, &run, declared).ok()?,
+                    label,
+                    text(&declared.pane),
+                )
             }
             None => {
                 let figure = article.of(&step.id);
                 let param = figure.slider.as_ref()?.get_ref();
-                if rules.objection(step, param).is_some() {
+                if rules.reason_against(step, param).is_some() {
                     return None;
                 }
                 let stops = Stops::new(&run, param, None, &figure.values).ok();
@@ -78,10 +83,10 @@ pub(crate) fn check(files: &Files, draft: &Draft, diagnostics: &mut Diagnostics)
     let entries = draft.manifest.steps.get_ref();
     let rules = Rules::new(files, lesson, entries);
     for (index, (step, entry)) in lesson.steps.iter().zip(entries).enumerate() {
-        if let Some(SliderChoice::Own(own)) = &entry.slider
-            && let Err((span, why)) = rules.own(step, &lesson.moment(index), own)
+        if let Some(SliderChoice::Own(declared)) = &entry.slider
+            && let Err((span, why)) = rules.declared_stops(step, &lesson.moment(index), declared)
         {
-            let message = format!("{:?} cannot have a slider: {why}", own.param.get_ref());
+            let message = format!("{:?} cannot have a slider: {why}", declared.param.get_ref());
             diagnostics.add(&draft.toml, span, message);
         }
     }
@@ -113,10 +118,10 @@ impl<'a> Rules<'a> {
     }
 
     /// Why a step cannot have a slider for a parameter, whatever its values.
-    fn objection(&self, step: &Step, param: &str) -> Option<&'static str> {
+    fn reason_against(&self, step: &Step, param: &str) -> Option<&'static str> {
         let ids = self.entries.iter().map(|entry| entry.id.get_ref());
         let next = ids.skip_while(|id| **id != step.id).nth(1);
-        let is_asked_next = next.and_then(|id| self.goal(id)).is_some_and(|goal| {
+        let is_tuned_by_next_goal = next.and_then(|id| self.goal(id)).is_some_and(|goal| {
             matches!(&goal.terms, Terms::Tune(terms)
                 if terms.settings.iter().any(|setting| setting.param == param))
         });
@@ -125,15 +130,16 @@ impl<'a> Rules<'a> {
             Some("an incident has no sliders")
         } else if is_task || self.sweeps.contains(&step.id) {
             Some("this step already has a question, a goal, an exercise or a sweep")
-        } else if is_asked_next {
+        } else if is_tuned_by_next_goal {
             Some("it would give away the answer to the next step's goal")
         } else {
             None
         }
     }
 
-    /// The stops of a slider in `lesson.toml`, or the place and the reason of its mistake.
-    fn own<'r>(
+    /// The values of a slider declared in `lesson.toml`, or the byte range and description of its
+    /// mistake.
+    fn declared_stops<'r>(
         &self,
         step: &Step,
         run: &'r Run,
@@ -141,7 +147,7 @@ impl<'a> Rules<'a> {
     ) -> Result<Stops<'r>, (Range<usize>, String)> {
         let param = &entry.param;
         let pane = entry.pane.as_ref();
-        if let Some(why) = self.objection(step, param.get_ref()) {
+        if let Some(why) = self.reason_against(step, param.get_ref()) {
             return Err((param.span(), why.to_owned()));
         }
         if let Some(label) = &entry.label
@@ -166,13 +172,13 @@ impl<'a> Rules<'a> {
 /// stand-in for some, which can only replay the lesson's own runs.
 fn is_published(files: &Files, lesson: &Lesson, run: &Run) -> bool {
     let folder = format!("{}/", lesson.slug);
-    let mut own = files.iter().filter(|(path, _)| path.starts_with(&folder));
+    let mut lesson_files = files.iter().filter(|(path, _)| path.starts_with(&folder));
     run.code.is_empty()
         || run.code == lesson.protocol()
-        || own.any(|(_, text)| normalize(text) == run.code)
+        || lesson_files.any(|(_, text)| normalize(text) == run.code)
 }
 
-/// Whether the runs at both ends of a slider stay within [`QUICK_EVENTS`]. A run with a program
+/// Whether the runs at both ends of a slider stay within [`QUICK_EVENTS_MAX`]. A run with a program
 /// cannot be measured without the Python engine, so it is assumed to be quick if the program is the
 /// author's, and slow if it is the learner's.
 fn is_quick(lesson: &Lesson, step: usize, run: &Run, stops: &Stops) -> bool {
@@ -183,6 +189,6 @@ fn is_quick(lesson: &Lesson, step: usize, run: &Run, stops: &Stops) -> bool {
     let ends = [stops.values.last(), stops.values.first()];
     ends.into_iter().flatten().all(|value| {
         let session = stops.open_with(*value);
-        session.is_ok_and(|mut session| session.seek(end, QUICK_EVENTS).reached)
+        session.is_ok_and(|mut session| session.seek(end, QUICK_EVENTS_MAX).reached)
     })
 }

@@ -20,11 +20,11 @@ pub fn still(course: &Course, lesson: &Lesson) -> Vec<View> {
     if session.needs_recording() {
         // The last pane of a lesson with code is one that needs no program.
         let until = session.end().as_nanos();
-        let nothing = Recorded {
+        let empty_recording = Recorded {
             until,
             ..Recorded::default()
         };
-        if session.play(nothing).is_err() {
+        if session.play(empty_recording).is_err() {
             return Vec::new();
         }
         panes.start = panes.end - 1;

@@ -18,7 +18,7 @@ const FACTORS: [f64; 7] = [0.25, 0.5, 0.75, 1.0, 1.25, 1.5, 2.0];
 pub struct Stops<'a> {
     /// The parameter.
     pub spec: &'static ParamSpec,
-    /// At least two, in ascending order, with the run's own among them.
+    /// The values on offer: at least two, in ascending order, including the one that the run has.
     pub values: Vec<Value>,
     /// The run's own value.
     pub own: Value,
@@ -48,7 +48,7 @@ pub enum StopsError {
     PanesDiffer,
     /// The parameter or the run refuses one of the listed values.
     Value {
-        /// Its place in the list.
+        /// The value's index in the list.
         index: usize,
         /// The refusal.
         why: RunError,
@@ -87,14 +87,14 @@ impl<'a> Stops<'a> {
     ) -> Result<Self, StopsError> {
         let session = open_at_start(run.clone()).map_err(StopsError::Run)?;
         let ids = || (0..session.pane_count()).map(|index| session.pane_id(index));
-        let only = pane.map(|pane| {
+        let only_pane = pane.map(|pane| {
             let index = ids().position(|id| id == pane);
             index.ok_or_else(|| StopsError::Pane {
                 allowed: listed(ids()),
             })
         });
-        let only = only.transpose()?;
-        let values = session.lab(only.unwrap_or(0)).values();
+        let only_pane = only_pane.transpose()?;
+        let values = session.lab(only_pane.unwrap_or(0)).values();
         let Some((spec, own)) = values.iter().find(|(spec, _)| spec.name == param) else {
             return Err(StopsError::Param {
                 system: session.system().name,
@@ -102,7 +102,7 @@ impl<'a> Stops<'a> {
             });
         };
         let differs = |index| session.lab(index).values().get(param) != Some(own);
-        if only.is_none() && (1..session.pane_count()).any(differs) {
+        if only_pane.is_none() && (1..session.pane_count()).any(differs) {
             return Err(StopsError::PanesDiffer);
         }
         if given.len() > MAX_VALUES {
@@ -113,7 +113,7 @@ impl<'a> Stops<'a> {
             values: Vec::new(),
             own,
             run,
-            panes: only.map_or(Panes::All, Panes::Only),
+            panes: only_pane.map_or(Panes::All, Panes::Only),
             system: session.system(),
         };
         let accepted = |text: &str| -> Result<Value, RunError> {
@@ -125,7 +125,11 @@ impl<'a> Stops<'a> {
             values.push(accepted(text).map_err(|why| StopsError::Value { index, why })?);
         }
         if given.is_empty() {
-            values.extend(around(spec, own).iter().flat_map(|text| accepted(text)));
+            values.extend(
+                values_around(spec, own)
+                    .iter()
+                    .flat_map(|text| accepted(text)),
+            );
         }
         if !values.contains(&own) {
             values.push(own);
@@ -155,7 +159,7 @@ fn open_at_start(run: Run) -> Result<Session, RunError> {
     Session::open(&Course::default(), Run { at: 0, ..run })
 }
 
-fn around(spec: &ParamSpec, own: Value) -> Vec<String> {
+fn values_around(spec: &ParamSpec, own: Value) -> Vec<String> {
     if let ParamKind::Choice { options, .. } = spec.kind {
         return options.iter().map(|(name, _)| (*name).to_owned()).collect();
     }

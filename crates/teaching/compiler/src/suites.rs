@@ -22,13 +22,13 @@ struct File {
     suites: Vec<Spanned<Suite>>,
 }
 
-/// The tables of a suite for which [`Suite`] has no place.
+/// The tables of a suite in the file that have no field in [`Suite`].
 struct Extras {
     includes: Vec<Include>,
     explore: Option<Spanned<Exploration>>,
 }
 
-/// Takes each suite's [`Extras`] out before it is read.
+/// Parses the file, taking each suite's [`Extras`] out before the rest is deserialised.
 fn parse(text: &str) -> Result<Vec<(Spanned<Suite>, Extras)>, toml::de::Error> {
     let mut root = DeTable::parse(text)?;
     let mut extras = Vec::new();
@@ -50,16 +50,17 @@ fn parse(text: &str) -> Result<Vec<(Spanned<Suite>, Extras)>, toml::de::Error> {
 }
 
 /// Reports problems of one suite.
-struct Place<'a, 'd> {
+struct SuiteReporter<'a, 'd> {
     source: &'a Source<'a>,
     /// Where the suite begins in the file.
     start: usize,
     diagnostics: &'d mut Diagnostics,
 }
 
-impl Place<'_, '_> {
-    /// Reports a problem where the suite first has this string, or else at its start.
-    fn near(&mut self, string: &str, message: impl Into<String>) {
+impl SuiteReporter<'_, '_> {
+    /// Reports a problem at the first occurrence of this quoted string from the start of the suite,
+    /// or else at that start.
+    fn report_at(&mut self, string: &str, message: impl Into<String>) {
         let rest = self.source.text.get(self.start..).unwrap_or_default();
         let at = self.start + rest.find(&format!("\"{string}\"")).unwrap_or_default();
         self.diagnostics.add(self.source, at..at, message);
@@ -78,9 +79,9 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
         ..*source
     };
     let entries = parse(source.text).map_err(|error| diagnostics.add_toml_error(source, &error));
-    let (mut suites, mut written): (Vec<Suite>, Vec<Suite>) = Default::default();
+    let (mut suites, mut as_written): (Vec<Suite>, Vec<Suite>) = Default::default();
     for (suite, extras) in entries.unwrap_or_default() {
-        let place = &mut Place {
+        let reporter = &mut SuiteReporter {
             source,
             start: suite.span().start,
             diagnostics,
@@ -92,11 +93,11 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
                 "lesson.toml has no step {:?} with by_code = true",
                 suite.step
             );
-            place.near(&suite.step, message);
+            reporter.report_at(&suite.step, message);
             continue;
         };
         if suites.iter().any(|other| other.step == suite.step) {
-            place.near(&suite.step, "this step already has a suite");
+            reporter.report_at(&suite.step, "this step already has a suite");
         }
         inherit(&mut suite, lesson, index);
         let solution = lesson.solution(lesson.steps.get(index));
@@ -119,37 +120,37 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
                     }),
             );
             for variant in variants {
-                match edited(variant, solution, folder) {
+                match variant_code(variant, solution, folder) {
                     Ok(code) => variant.code = code,
-                    Err(problem) => place.near(&variant.name, problem),
+                    Err(problem) => reporter.report_at(&variant.name, problem),
                 }
             }
         }
         // Refuse limits that are written directly in a scenario, because they would bypass the
         // checks on `[suites.explore]`.
-        if let Some(forged) = suite
+        if let Some(hand_written) = suite
             .scenarios
             .iter()
             .find(|scenario| is_exploration(scenario))
         {
-            place.near(&forged.id, ExplorationError::Reserved.to_string());
+            reporter.report_at(&hand_written.id, ExplorationError::Reserved.to_string());
             continue;
         }
         if let Some(table) = &extras.explore {
             match table.get_ref().scenarios() {
                 Ok(scenarios) => suite.scenarios.extend(scenarios),
                 Err(problem) => {
-                    (place.diagnostics).add(source, table.span(), problem.to_string());
+                    (reporter.diagnostics).add(source, table.span(), problem.to_string());
                     // Its requirements may name the scenarios that are now missing.
                     continue;
                 }
             }
         }
-        rules::check(&suite, place);
-        let own = suite.clone();
-        includes::apply(&mut suite, &extras.includes, &written, place);
-        rules::check_variants(&suite, place);
-        written.push(own);
+        rules::check(&suite, reporter);
+        let without_includes = suite.clone();
+        includes::apply(&mut suite, &extras.includes, &as_written, reporter);
+        rules::check_variants(&suite, reporter);
+        as_written.push(without_includes);
         suites.push(suite);
     }
     suites
@@ -169,7 +170,7 @@ fn inherit(suite: &mut Suite, lesson: &Lesson, step: usize) {
     }
 }
 
-fn edited(variant: &Variant, solution: &str, folder: &Folder) -> Result<String, String> {
+fn variant_code(variant: &Variant, solution: &str, folder: &Folder) -> Result<String, String> {
     let mut code = match (variant.file.as_str(), folder.programs.get(&*variant.file)) {
         ("", _) if variant.edits.is_empty() => return Err("give it a file or edits".to_owned()),
         ("", _) => solution.to_owned(),
@@ -191,7 +192,7 @@ fn edited(variant: &Variant, solution: &str, folder: &Folder) -> Result<String, 
 
 /// The quick part of `faultline verify`: the solution passes each scenario's first seed, and the
 /// starter and the wrong programs fail.
-pub(crate) fn try_out(
+pub(crate) fn smoke_test(
     lesson: &Lesson,
     suite: &Suite,
     runner: &dyn Runner,

@@ -73,15 +73,15 @@ fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<(E
     sweeps
 }
 
-/// Places an error at a value of the file.
-fn at<T, E: Display>(place: &Spanned<T>) -> impl Fn(E) -> Problem {
-    |why| (place.span(), why.to_string())
+/// Returns a function that gives an error the position of this value in the file.
+fn error_at<T, E: Display>(spanned: &Spanned<T>) -> impl Fn(E) -> Problem {
+    |why| (spanned.span(), why.to_string())
 }
 
 /// The index of a step whose stage is free for a chart.
 fn step_of(id: &Text, lesson: &Lesson, taken: &[String]) -> Result<usize, Problem> {
     let ids = || lesson.steps.iter().map(|step| step.id.as_str());
-    let problem = match ids().position(|own| own == id.get_ref()) {
+    let problem = match ids().position(|other| other == id.get_ref()) {
         None => format!(
             "there is no such step; allowed: {}{}",
             listed(ids()),
@@ -98,9 +98,9 @@ fn step_of(id: &Text, lesson: &Lesson, taken: &[String]) -> Result<usize, Proble
 
 fn plan(entry: &Entry, lesson: &Lesson, step: usize, system: &SystemInfo) -> Result<Plan, Problem> {
     let Entry { x, y, .. } = entry;
-    let spec = param_named(system, x.param.get_ref()).map_err(at(&x.param))?;
-    let values = values::read(spec, &x.values.get_ref().text()).map_err(at(&x.values))?;
-    check_metric(system, y.metric.get_ref()).map_err(at(&y.metric))?;
+    let spec = param_named(system, x.param.get_ref()).map_err(error_at(&x.param))?;
+    let values = values::read(spec, &x.values.get_ref().text()).map_err(error_at(&x.values))?;
+    check_metric(system, y.metric.get_ref()).map_err(error_at(&y.metric))?;
     let mut plan = Plan {
         run: base_run(entry, lesson, step, system)?,
         seeds: 1,
@@ -112,24 +112,24 @@ fn plan(entry: &Entry, lesson: &Lesson, step: usize, system: &SystemInfo) -> Res
     };
     if let Some(by) = &entry.by {
         if !entry.lines.is_empty() {
-            return Err(at(&by.param)(
+            return Err(error_at(&by.param)(
                 "a sweep has either `by` or `lines`, not both",
             ));
         }
         plan = plan
             .by(system, (by.param.get_ref(), &by.values.text()))
-            .map_err(at(&by.param))?;
+            .map_err(error_at(&by.param))?;
     }
     if let Some(given) = &entry.seeds {
-        let read =
+        let parsed =
             seeds(&given.get_ref().0).ok_or("seeds must be a number, or a range such as \"1..5\"");
-        let (first, count) = read.map_err(at(given))?;
+        let (first, count) = parsed.map_err(error_at(given))?;
         plan = plan.over_seeds(first, count);
     }
     if let Some(selected) = &entry.selected {
         plan.style.selected = Some(stop_of(selected, &plan, system)? as u32);
     }
-    plan.check(system).map_err(at(&entry.step))?;
+    plan.check(system).map_err(error_at(&entry.step))?;
     Ok(plan)
 }
 
@@ -139,7 +139,7 @@ fn base_run(
     step: usize,
     system: &SystemInfo,
 ) -> Result<Run, Problem> {
-    let time = |text: &Text| text.get_ref().parse::<Time>().map_err(at(text));
+    let time = |text: &Text| text.get_ref().parse::<Time>().map_err(error_at(text));
     let until = match &entry.until {
         Some(until) => time(until)?,
         None => lesson.duration.parse().unwrap_or(Time::ZERO),
@@ -159,7 +159,7 @@ fn base_run(
     for command in &entry.timeline {
         match time(&command.at)? {
             late if late > until => {
-                return Err(at(&command.at)(format!("the runs end at {until}")));
+                return Err(error_at(&command.at)(format!("the runs end at {until}")));
             }
             time => run.place(TimedCommand::new(time.as_nanos(), &command.command)),
         }
@@ -169,8 +169,8 @@ fn base_run(
 
 fn settings(settings: &Settings, system: &SystemInfo) -> Result<Vec<(String, String)>, Problem> {
     for (name, value) in settings {
-        let spec = param_named(system, name.get_ref()).map_err(at(name))?;
-        spec.parse(&value.get_ref().0).map_err(at(value))?;
+        let spec = param_named(system, name.get_ref()).map_err(error_at(name))?;
+        spec.parse(&value.get_ref().0).map_err(error_at(value))?;
     }
     Ok(plain(settings))
 }
@@ -182,7 +182,7 @@ fn lines(entry: &Entry, system: &SystemInfo) -> Result<Vec<Variant>, Problem> {
             .iter()
             .any(|other| other.title == *line.title.get_ref())
         {
-            return Err(at(&line.title)("another line has the same title"));
+            return Err(error_at(&line.title)("another line has the same title"));
         }
         lines.push(Variant {
             title: line.title.get_ref().clone(),
@@ -234,11 +234,11 @@ fn seeds(text: &str) -> Option<(u64, u64)> {
 
 /// The index of a value on the horizontal axis.
 fn stop_of(given: &Spanned<Scalar>, plan: &Plan, system: &SystemInfo) -> Result<usize, Problem> {
-    let spec = param_named(system, &plan.param).map_err(at(given))?;
+    let spec = param_named(system, &plan.param).map_err(error_at(given))?;
     let value = spec
         .parse(&given.get_ref().0)
-        .map_err(at(given))?
+        .map_err(error_at(given))?
         .to_string();
-    let stop = plan.values.iter().position(|own| *own == value);
-    stop.ok_or_else(|| at(given)(format!("{value} is not one of x.values")))
+    let stop = plan.values.iter().position(|other| *other == value);
+    stop.ok_or_else(|| error_at(given)(format!("{value} is not one of x.values")))
 }

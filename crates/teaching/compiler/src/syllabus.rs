@@ -69,7 +69,7 @@ pub(crate) fn check_order(
 /// track lists returns to its former track, if the course keeps the tracks of earlier releases.
 pub(crate) fn assign_track(
     lesson: &mut Lesson,
-    own: &[(Track, usize)],
+    own_tracks: &[(Track, usize)],
     former: &[Track],
     selection: &Selection,
 ) {
@@ -80,7 +80,7 @@ pub(crate) fn assign_track(
     {
         lesson.track.clone_from(&track.id);
     }
-    let mut tracks = own.iter().map(|(track, _)| track);
+    let mut tracks = own_tracks.iter().map(|(track, _)| track);
     let is_assigned = tracks.clone().any(|track| track.id == lesson.track);
     if (!is_assigned || selection.is_included(&lesson.slug))
         && let Some(track) = tracks.find(|track| track.order.contains(&lesson.slug))
@@ -102,13 +102,15 @@ pub(crate) fn check_prerequisites(
         .syllabus()
         .map(|lesson| lesson.slug.clone())
         .collect();
-    let place = |slug: &str| order.iter().position(|other| other == slug);
+    let position = |slug: &str| order.iter().position(|other| other == slug);
     for (draft, lesson) in drafts.iter().zip(&mut course.lessons) {
         for required in &draft.manifest.requires {
             let slug = required.get_ref();
-            let problem = match place(slug).zip(place(&lesson.slug)) {
+            let problem = match position(slug).zip(position(&lesson.slug)) {
                 _ if !known.contains(&**slug) => "is not a lesson",
-                Some((its, own)) if its >= own => "does not come before this lesson",
+                Some((required_index, lesson_index)) if required_index >= lesson_index => {
+                    "does not come before this lesson"
+                }
                 _ => continue,
             };
             if selection.is_included(&lesson.slug) {

@@ -3,7 +3,7 @@
 use faultline_curriculum::Step;
 use faultline_parser::manifest::StepEntry;
 
-use super::{Number, Unit, given, numbers};
+use super::{Number, Unit, given_texts, numbers};
 use crate::mentions::visible_text;
 use crate::painted::{Contents, Painted};
 
@@ -18,10 +18,10 @@ pub(super) struct DrawnCheck {
 impl DrawnCheck {
     pub fn step(&mut self, entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<String> {
         let text = visible_text(step);
-        let given = unmeasured(entry, step, painted);
-        let measured = measured(entry, &text);
-        let mut laptop = drawn(&painted.laptop);
-        let phone = drawn(&painted.phone);
+        let given = input_numbers(entry, step, painted);
+        let measured = declared_figures(entry, &text);
+        let mut laptop = numbers_in_picture(&painted.laptop);
+        let phone = numbers_in_picture(&painted.phone);
         let mut problems = Vec::new();
         for number in numbers(&text) {
             let is_given = !measured.contains(&number)
@@ -32,17 +32,19 @@ impl DrawnCheck {
             if is_given || number.is_among(&self.drawn_before) {
                 continue;
             }
-            let Some(why) = painted.lacks(&|contents: &Contents| number.is_among(&drawn(contents)))
+            let Some(why) = painted
+                .why_missing(&|contents: &Contents| number.is_among(&numbers_in_picture(contents)))
             else {
                 continue;
             };
-            let similar = laptop.iter().find(|shown| {
-                (shown.unit == Unit::None) == (number.unit == Unit::None) && number.quotes(shown)
+            let similar = laptop.iter().find(|in_picture| {
+                (in_picture.unit == Unit::None) == (number.unit == Unit::None)
+                    && number.quotes(in_picture)
             });
             let advice = match similar.filter(|_| !number.is_among(&laptop)) {
-                Some(shown) => format!(
+                Some(in_picture) => format!(
                     "if it is the picture's {}, write it that way",
-                    shown.written()
+                    in_picture.with_unit()
                 ),
                 None => "quote what this step's picture shows, or move the sentence to a later \
                          paragraph, which goes under Why?"
@@ -50,7 +52,7 @@ impl DrawnCheck {
             };
             let problem = format!(
                 "the text has the number {}, but {why}; {advice}",
-                number.written()
+                number.with_unit()
             );
             if !problems.contains(&problem) {
                 problems.push(problem);
@@ -65,7 +67,7 @@ impl DrawnCheck {
 
 /// The numbers in `text` that the step declares as figures. These count as measurements, even if
 /// some setting has the same value.
-fn measured(entry: &StepEntry, text: &str) -> Vec<Number> {
+fn declared_figures(entry: &StepEntry, text: &str) -> Vec<Number> {
     let figures = entry.figures.iter();
     figures
         .map(|figure| figure.says.get_ref().as_str())
@@ -77,33 +79,34 @@ fn measured(entry: &StepEntry, text: &str) -> Vec<Number> {
 /// The measurements in a step's text that a picture lacks, as they are written.
 pub(crate) fn undrawn_numbers(entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<String> {
     let text = visible_text(step);
-    let given = unmeasured(entry, step, painted);
-    let measured = measured(entry, &text);
+    let given = input_numbers(entry, step, painted);
+    let measured = declared_figures(entry, &text);
     let is_undrawn = |number: &&Number| {
         let is_given =
             !measured.contains(number) && given.iter().any(|value| number.restates(value));
-        let is_drawn = |contents: &Contents| number.is_among(&drawn(contents));
-        !is_given && painted.lacks(&is_drawn).is_some()
+        let is_drawn = |contents: &Contents| number.is_among(&numbers_in_picture(contents));
+        !is_given && painted.why_missing(&is_drawn).is_some()
     };
     numbers(&text)
         .iter()
         .filter(is_undrawn)
-        .map(Number::written)
+        .map(Number::with_unit)
         .collect()
 }
 
 /// The numbers in a picture.
-pub(super) fn drawn(contents: &Contents) -> Vec<Number> {
+pub(super) fn numbers_in_picture(contents: &Contents) -> Vec<Number> {
     // A number and its unit may be painted one after the other, in different styles.
     let mut found = numbers(&contents.texts.join(" "));
     found.extend(contents.texts.iter().flat_map(|text| numbers(text)));
     found
 }
 
-/// The numbers that need no label: the set-up, constants, a goal's rules and a sweep's points.
-fn unmeasured(entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<Number> {
+/// The numbers that the text may use without their being in the picture: the set-up, constants, a
+/// goal's rules and a sweep's points.
+fn input_numbers(entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<Number> {
     let scene = painted.scene;
-    let mut texts = given(scene.session, step);
+    let mut texts = given_texts(scene.session, step);
     texts.extend(
         entry
             .constants
@@ -111,7 +114,7 @@ fn unmeasured(entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<Number> 
             .map(|constant| constant.get_ref().clone()),
     );
     if let Some((goal, session)) = scene.goal {
-        texts.extend(given(session, step));
+        texts.extend(given_texts(session, step));
         texts.extend(goal.rules.iter().cloned());
     }
     if let Some(sweep) = scene.sweep {
@@ -130,14 +133,14 @@ fn unmeasured(entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<Number> 
 }
 
 impl Number {
-    /// Whether one of these has the same value and the same unit.
+    /// Whether any of `others` has the same value and unit as this number.
     fn is_among(&self, others: &[Number]) -> bool {
         others
             .iter()
             .any(|other| other.value == self.value && other.unit == self.unit)
     }
 
-    /// Whether it is a given value, perhaps in another unit of time, but not rounded.
+    /// Whether this number equals `given` exactly, perhaps in another unit of time.
     fn restates(&self, given: &Number) -> bool {
         let exact = Number {
             tolerance: 1e-9,
@@ -146,7 +149,7 @@ impl Number {
         exact.quotes(given)
     }
 
-    fn written(&self) -> String {
+    fn with_unit(&self) -> String {
         let unit = match self.unit {
             Unit::None => "",
             Unit::Percent => "%",

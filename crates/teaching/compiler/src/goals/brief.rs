@@ -1,4 +1,5 @@
-//! Design briefs: reading them, proving that they need their idea, and searching them for tricks.
+//! Design briefs, which are goals whose answer is a design. Reads them, checks that they cannot be
+//! won without the idea that they teach, and searches for designs that win by a loophole.
 
 mod answer_key;
 mod changes;
@@ -48,7 +49,7 @@ impl Debriefs {
         let debrief = |slug| {
             let lessons = entries(files, slug)
                 .into_iter()
-                .flat_map(|(_, own)| own.lessons);
+                .flat_map(|(_, brief_entry)| brief_entry.lessons);
             let lessons: Vec<_> = lessons.map(toml::Spanned::into_inner).collect();
             lessons.first()?;
             Some((link_to(files, slug)?, lessons))
@@ -76,8 +77,8 @@ pub(crate) fn check(selection: &Selection, lesson: &Lesson, diagnostics: &mut Di
     let Some(source) = source(files, &lesson.slug) else {
         return;
     };
-    for (_, own) in entries(files, &lesson.slug) {
-        check_lessons(selection, &own.lessons, &source, diagnostics);
+    for (_, brief_entry) in entries(files, &lesson.slug) {
+        check_lessons(selection, &brief_entry.lessons, &source, diagnostics);
     }
     for key in read_keys(files, lesson) {
         for (span, message) in
@@ -93,18 +94,18 @@ fn entries(files: &Files, slug: &str) -> Vec<(Entry, file::Brief)> {
     let source = source(files, slug).filter(|source| source.text.contains("without_idea"));
     let all = source.and_then(|source| super::file::parse(source.text).ok());
     let brief = |(entry, terms)| match terms {
-        TermsEntry::Design(own) => Some((entry, *own)),
+        TermsEntry::Design(brief_entry) => Some((entry, *brief_entry)),
         _ => None,
     };
     all.into_iter().flatten().filter_map(brief).collect()
 }
 
 fn read_keys(files: &Files, lesson: &Lesson) -> Vec<Result<AnswerKey, Problem>> {
-    let key = |(entry, own): &(Entry, file::Brief)| {
+    let key = |(entry, brief_entry): &(Entry, file::Brief)| {
         let system = faultline_systems::find(&lesson.opening.system)?;
         let mut goals = goals_of(files, lesson).into_iter();
         let goal = goals.find(|goal| goal.id == *entry.id.get_ref())?;
-        Some(Reader::new(files, lesson, system, entry).answer_key(own, goal))
+        Some(Reader::new(files, lesson, system, entry).answer_key(brief_entry, goal))
     };
     entries(files, &lesson.slug)
         .iter()

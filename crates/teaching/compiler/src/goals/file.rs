@@ -13,7 +13,7 @@ use toml::de::{DeTable, DeValue, Deserializer, Error};
 use crate::draw::{self, Names};
 
 /// The fields of [`Entry`]. The others depend on the goal's kind.
-const COMMON: [&str; 15] = [
+const COMMON_FIELDS: [&str; 15] = [
     "id", "kind", "puzzle", "title", "task", "run", "until", "speed", "view", "hide", "rules",
     "hints", "won", "lost", "let",
 ];
@@ -214,7 +214,8 @@ pub(super) struct Cause {
     pub refuted: Option<Text>,
 }
 
-/// Reads each goal in two parts, because serde's `flatten` would lose the places of errors.
+/// Parses each goal in two parts, its common fields and those of its kind, because serde's
+/// `flatten` would lose the positions of errors.
 pub(super) fn parse(text: &str) -> Result<Vec<(Entry, TermsEntry)>, Error> {
     let root = DeTable::parse(text)?;
     let file = File::deserialize(Deserializer::from(root.clone()))?;
@@ -222,9 +223,9 @@ pub(super) fn parse(text: &str) -> Result<Vec<(Entry, TermsEntry)>, Error> {
         Some(DeValue::Array(tables)) => &tables[..],
         _ => &[],
     };
-    let whole = |(entry, table): (Entry, &Spanned<DeValue>)| {
+    let with_terms = |(entry, table): (Entry, &Spanned<DeValue>)| {
         let mut rest = table.get_ref().as_table().cloned().unwrap_or_default();
-        for name in COMMON {
+        for name in COMMON_FIELDS {
             rest.remove(name);
         }
         let rest = Deserializer::from(Spanned::new(table.span(), rest));
@@ -237,5 +238,5 @@ pub(super) fn parse(text: &str) -> Result<Vec<(Entry, TermsEntry)>, Error> {
         };
         Ok((entry, terms))
     };
-    file.goals.into_iter().zip(tables).map(whole).collect()
+    file.goals.into_iter().zip(tables).map(with_terms).collect()
 }

@@ -27,16 +27,18 @@ pub fn incident_of(files: &Files, lesson: &Lesson) -> Option<Incident> {
     let Some(edits) = crate::edits_of(files, lesson) else {
         return reader::read(files, &file, lesson, &goals).ok();
     };
-    // The file describes all three acts, although the edits may have skipped some.
-    let written = with_written_steps(files, lesson)?;
-    let acts = super::read(files, &written, &mut Diagnostics::default());
+    // The file describes all three of the incident's goals, although the edits may have skipped
+    // some.
+    let unedited = with_written_steps(files, lesson)?;
+    let acts = super::read(files, &unedited, &mut Diagnostics::default());
     let acts: Vec<_> = acts.into_iter().map(|(goal, _)| goal).collect();
-    let mut incident = reader::read(files, &file, &written, &acts).ok()?;
-    edits.reword_incident(&written, &goals, &mut incident);
+    let mut incident = reader::read(files, &file, &unedited, &acts).ok()?;
+    edits.reword_incident(&unedited, &goals, &mut incident);
     Some(incident)
 }
 
-/// An edited lesson with the opening, the length and the steps that its folder has.
+/// A copy of an edited lesson, with the opening run, duration and steps restored to those in its
+/// folder.
 fn with_written_steps(files: &Files, lesson: &Lesson) -> Option<Lesson> {
     let ignored = &mut Diagnostics::default();
     let folders = folder::sort_out(files, ignored);
@@ -45,17 +47,17 @@ fn with_written_steps(files: &Files, lesson: &Lesson) -> Option<Lesson> {
     let slug = folder.slug;
     Designs { files, slug }.install(&mut manifest, &folder.toml, ignored);
     let prose = prose::read(&folder.md, &Default::default(), ignored);
-    let mut written = folder::assemble(folder, &manifest, prose);
-    written.opening.code.clone_from(&lesson.opening.code);
-    if written.duration.is_empty() {
-        written.duration = faultline_systems::find(&written.opening.system)?
+    let mut unedited = folder::assemble(folder, &manifest, prose);
+    unedited.opening.code.clone_from(&lesson.opening.code);
+    if unedited.duration.is_empty() {
+        unedited.duration = faultline_systems::find(&unedited.opening.system)?
             .duration
             .to_string();
     }
     Some(Lesson {
-        opening: written.opening,
-        duration: written.duration,
-        steps: written.steps,
+        opening: unedited.opening,
+        duration: unedited.duration,
+        steps: unedited.steps,
         ..lesson.clone()
     })
 }

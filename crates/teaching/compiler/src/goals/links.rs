@@ -22,13 +22,13 @@ pub(super) fn check_lessons(
     diagnostics: &mut Diagnostics,
 ) {
     let known = selection.known();
-    for place in slugs {
-        let slug = place.get_ref().as_str();
+    for spanned in slugs {
+        let slug = spanned.get_ref().as_str();
         if !known.contains(slug) {
             let hint = did_you_mean(slug, known.iter().copied());
             diagnostics.add(
                 source,
-                place.span(),
+                spanned.span(),
                 format!("there is no lesson {slug:?}{hint}"),
             );
         }

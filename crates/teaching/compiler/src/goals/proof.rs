@@ -1,4 +1,5 @@
-//! Proving a goal by playing it: its solution wins, and the lazy and the mistaken attempts lose.
+//! Checks a goal by playing it: its solution must win, and near misses and trivial attempts, such
+//! as doing nothing, must lose.
 
 use std::cell::RefCell;
 
@@ -33,10 +34,10 @@ pub(crate) fn prove(
     let engine = engine.as_ref().map(|engine| engine as &dyn Engine);
     super::brief::prove(files, lesson, &source, diagnostics);
     let goals = super::read(files, lesson, &mut Diagnostics::default()).into_iter();
-    for (goal, place) in goals.filter(|(goal, _)| goal.kind() != Kind::Design) {
-        if let Some(place) = place.filter(|_| engine.is_some() || goal.start.code.is_empty()) {
+    for (goal, id_span) in goals.filter(|(goal, _)| goal.kind() != Kind::Design) {
+        if let Some(id_span) = id_span.filter(|_| engine.is_some() || goal.start.code.is_empty()) {
             for message in problems(course, &goal, engine) {
-                diagnostics.add(&source, place.clone(), message);
+                diagnostics.add(&source, id_span.clone(), message);
             }
         }
     }
@@ -46,11 +47,11 @@ pub(crate) fn prove(
 }
 
 fn problems(course: &Course, goal: &Goal, engine: Option<&dyn Engine>) -> Vec<String> {
-    let own = problems_from(course, goal, &goal.start, &goal.solution, engine);
-    if own.is_empty() && goal.has_variants() {
+    let own_problems = problems_from(course, goal, &goal.start, &goal.solution, engine);
+    if own_problems.is_empty() && goal.has_variants() {
         return Vec::from_iter(prove_variants(course, goal).err());
     }
-    own
+    own_problems
 }
 
 /// Draws variants as the page does for a learner who keeps trying again.
@@ -160,14 +161,14 @@ fn play(
                 .collect(),
         ),
     };
-    let most = if is_watched {
+    let max_events = if is_watched {
         MAX_WATCHED_EVENTS
     } else {
         MAX_EVENTS
     };
-    if lab.last_entry() > most {
+    if lab.last_entry() > max_events {
         return Err(format!(
-            "its run has {} events; at most {most} are allowed",
+            "its run has {} events; at most {max_events} are allowed",
             lab.last_entry()
         ));
     }

@@ -23,9 +23,9 @@ use toml::Spanned;
 use super::Problem;
 use super::file::{Decide, Entry, TermsEntry};
 use crate::designs::Designs;
-use crate::draw::{Vocabulary, before_run};
+use crate::draw::{Vocabulary, require_no_run_access};
 
-/// Characters of a paragraph, and of a line such as a title or a rule.
+/// The most characters in a paragraph, and in a line such as a title or a rule.
 pub(crate) const MAX_PARAGRAPH: usize = 600;
 pub(crate) const MAX_LINE: usize = 120;
 
@@ -36,12 +36,12 @@ pub(super) struct Reader<'a> {
     entry: &'a Entry,
 }
 
-pub(crate) fn problem<T>(place: &Spanned<T>, message: impl ToString) -> Problem {
-    (place.span(), message.to_string())
+pub(crate) fn problem<T>(spanned: &Spanned<T>, message: impl ToString) -> Problem {
+    (spanned.span(), message.to_string())
 }
 
-pub(crate) fn plain(text: &Text, most: usize) -> Result<String, Problem> {
-    match text_problem(text.get_ref(), most) {
+pub(crate) fn checked_text(text: &Text, max_chars: usize) -> Result<String, Problem> {
+    match text_problem(text.get_ref(), max_chars) {
         Some(why) => Err(problem(text, format!("this text {why}"))),
         None => Ok(text.get_ref().clone()),
     }
@@ -97,9 +97,9 @@ impl<'a> Reader<'a> {
         } else {
             start
         };
-        let looks_back = matches!(terms, TermsEntry::Diagnose(_));
+        let is_diagnosis = matches!(terms, TermsEntry::Diagnose(_));
         self.require(
-            !looks_back || entry.until.is_none() && entry.lost.is_empty(),
+            !is_diagnosis || entry.until.is_none() && entry.lost.is_empty(),
             "a diagnose goal has neither until nor lost",
         )?;
         let until = entry
@@ -110,7 +110,7 @@ impl<'a> Reader<'a> {
             .or(puzzle.as_ref().map(|puzzle| puzzle.until));
         let until = until
             .filter(|until| until.as_nanos() > start.at)
-            .or(looks_back.then_some(Time::from_nanos(start.at)))
+            .or(is_diagnosis.then_some(Time::from_nanos(start.at)))
             .ok_or_else(|| {
                 problem(
                     &entry.id,
@@ -135,12 +135,12 @@ impl<'a> Reader<'a> {
             entry.view != Some(Shown::Both),
             "view must be \"mechanism\" or \"result\"",
         )?;
-        self.count("rules", entry.rules.len(), 0..=3)?;
-        self.count("hints", entry.hints.len(), 1..=4)?;
-        let (variables, own): (&[&str], _) = match terms {
-            TermsEntry::Break(own) => (
+        self.require_count("rules", entry.rules.len(), 0..=3)?;
+        self.require_count("hints", entry.hints.len(), 1..=4)?;
+        let (variables, specific): (&[&str], _) = match terms {
+            TermsEntry::Break(specific) => (
                 &[],
-                self.breaking(own, Time::from_nanos(start.at)..until, puzzle.as_ref())?,
+                self.break_terms(specific, Time::from_nanos(start.at)..until, puzzle.as_ref())?,
             ),
             _ if puzzle.is_some() => {
                 return Err(problem(
@@ -148,19 +148,21 @@ impl<'a> Reader<'a> {
                     "only a break goal can stand for a puzzle",
                 ));
             }
-            TermsEntry::Diagnose(own) => (&[], self.diagnosing(own)?),
-            TermsEntry::Design(own) => (&VARIABLES, self.designing(own, &start)?),
-            TermsEntry::Tune(own) => (&["scenario"], self.tuning(own, &start)?),
-            TermsEntry::Decide(own) => (&["right", "wrong"], self.deciding(own, &start)?),
+            TermsEntry::Diagnose(specific) => (&[], self.diagnose_terms(specific)?),
+            TermsEntry::Design(specific) => (&VARIABLES, self.design_terms(specific, &start)?),
+            TermsEntry::Tune(specific) => (&["scenario"], self.tune_terms(specific, &start)?),
+            TermsEntry::Decide(specific) => {
+                (&["right", "wrong"], self.decide_terms(specific, &start)?)
+            }
         };
-        self.require(!own.solution.is_empty(), "a goal needs a solution")?;
+        self.require(!specific.solution.is_empty(), "a goal needs a solution")?;
         if !is_brief {
-            self.count("near_misses", own.near_misses.len(), 1..=12)?;
+            self.require_count("near_misses", specific.near_misses.len(), 1..=12)?;
         }
-        let texts = |texts: &[Text], most| {
+        let texts = |texts: &[Text], max_chars| {
             texts
                 .iter()
-                .map(|text| plain(text, most))
+                .map(|text| checked_text(text, max_chars))
                 .collect::<Result<_, _>>()
         };
         Ok(Goal {
@@ -178,15 +180,15 @@ impl<'a> Reader<'a> {
             hide: entry.hide.clone(),
             rules: texts(&entry.rules, MAX_LINE)?,
             hints: texts(&entry.hints, MAX_PARAGRAPH)?,
-            solution: own.solution,
-            near_misses: own.near_misses,
+            solution: specific.solution,
+            near_misses: specific.near_misses,
             won: self.template(&entry.won, variables)?,
-            lost: if looks_back {
+            lost: if is_diagnosis {
                 Vec::new()
             } else {
                 self.lost(variables)?
             },
-            terms: own.terms,
+            terms: specific.terms,
         })
     }
 
@@ -264,8 +266,8 @@ impl<'a> Reader<'a> {
             _ => return Err(incomplete()),
         };
         Ok((
-            plain(title, MAX_LINE)?,
-            Some(plain(task, MAX_PARAGRAPH)?),
+            checked_text(title, MAX_LINE)?,
+            Some(checked_text(task, MAX_PARAGRAPH)?),
             start,
         ))
     }
@@ -275,7 +277,7 @@ impl<'a> Reader<'a> {
         let Some(variants) = &terms.variants else {
             return Ok(None);
         };
-        // Candidates are played on the spot, with no time to record a program.
+        // Candidate variants are played at once, with no time to record a program.
         self.require(
             start.code.is_empty(),
             "a run with Python cannot have variants",
@@ -293,7 +295,7 @@ impl<'a> Reader<'a> {
         let mut draw = names.draw(&variants.draw, &variants.params, &variants.timeline)?;
         for text in &variants.conditions {
             let condition = names.expression(text)?;
-            before_run([&condition], text)?;
+            require_no_run_access([&condition], text)?;
             draw.conditions.push(condition);
         }
         Ok(Some(draw))
@@ -305,9 +307,9 @@ impl<'a> Reader<'a> {
             !lost.is_empty(),
             "this goal needs lost, to say why an attempt has failed",
         )?;
-        let general = lost.iter().position(|entry| entry.condition.is_none());
+        let fallback = lost.iter().position(|entry| entry.condition.is_none());
         self.require(
-            general.is_some_and(|index| index + 1 == lost.len()),
+            fallback.is_some_and(|index| index + 1 == lost.len()),
             "every entry of lost needs an if, except the last",
         )?;
         lost.iter()
@@ -321,8 +323,8 @@ impl<'a> Reader<'a> {
             .collect()
     }
 
-    /// Where the goal's id is.
-    pub fn place(&self) -> Range<usize> {
+    /// The byte range of the goal's id in the file.
+    pub fn id_span(&self) -> Range<usize> {
         self.entry.id.span()
     }
 
@@ -335,14 +337,14 @@ impl<'a> Reader<'a> {
         holds.then_some(()).ok_or_else(|| self.problem(message))
     }
 
-    pub fn count(
+    pub fn require_count(
         &self,
-        what: &str,
+        noun: &str,
         count: usize,
         allowed: RangeInclusive<usize>,
     ) -> Result<(), Problem> {
         let message = format!(
-            "this goal needs {} to {} {what}, not {count}",
+            "this goal needs {} to {} {noun}, not {count}",
             allowed.start(),
             allowed.end()
         );
@@ -370,12 +372,12 @@ impl<'a> Reader<'a> {
         let mut translator =
             Translator::new(self.system, definitions(&self.entry.names), variables);
         translator
-            .template(&plain(text, MAX_PARAGRAPH)?)
+            .template(&checked_text(text, MAX_PARAGRAPH)?)
             .map_err(|why| problem(text, why))
     }
 }
 
-/// A file's `let`, as expressions are translated with it.
+/// The named expressions under a file's `let` key, in the form that `Translator` takes.
 pub(crate) fn definitions(names: &BTreeMap<String, Text>) -> BTreeMap<&str, &str> {
     let names = names.iter();
     names

@@ -17,30 +17,30 @@ use faultline_systems::Values;
 use faultline_systems::commands::ANSWER;
 use toml::Spanned;
 
-use super::reader::{MAX_LINE, Reader, plain, problem, time};
+use super::reader::{MAX_LINE, Reader, checked_text, problem, time};
 use super::{Problem, file};
 
 /// The most stops in a goal, each of which costs the learner a button press.
 const MAX_STOPS: u64 = 200;
 
 /// A goal's terms, with the scripts that prove them.
-pub(super) struct Proposal {
+pub(super) struct TermsWithScripts {
     pub terms: Terms,
     pub solution: Vec<String>,
     pub near_misses: Vec<Vec<String>>,
 }
 
 fn detail(text: Option<&Text>) -> Result<String, Problem> {
-    text.map_or(Ok(String::new()), |text| plain(text, MAX_LINE))
+    text.map_or(Ok(String::new()), |text| checked_text(text, MAX_LINE))
 }
 
 impl Reader<'_> {
-    pub fn breaking(
+    pub fn break_terms(
         &self,
         entry: &file::Break,
         period: Range<Time>,
         puzzle: Option<&Goal>,
-    ) -> Result<Proposal, Problem> {
+    ) -> Result<TermsWithScripts, Problem> {
         let mut terms = breaking::Terms::new(Checklist::default());
         let mut solution = entry.solution.clone();
         if let Some(Goal {
@@ -59,8 +59,8 @@ impl Reader<'_> {
             terms.checklist.items = self.items(&entry.checklist, &[])?;
         }
         if puzzle.is_none() || !entry.moves.is_empty() {
-            self.count("moves", entry.moves.len(), 1..=20)?;
-            let own: Vec<_> = entry
+            self.require_count("moves", entry.moves.len(), 1..=20)?;
+            let own_rules: Vec<_> = entry
                 .moves
                 .iter()
                 .map(|entry| self.rule(entry))
@@ -70,14 +70,14 @@ impl Reader<'_> {
             terms
                 .rules
                 .retain(|rule| matches!(rule.grant, Grant::Faults(_)));
-            terms.rules.splice(..0, own);
+            terms.rules.splice(..0, own_rules);
         }
-        self.count("max_moves", entry.max_moves.unwrap_or(1), 1..=MAX_MOVES)?;
+        self.require_count("max_moves", entry.max_moves.unwrap_or(1), 1..=MAX_MOVES)?;
         terms.max_moves = entry.max_moves;
         terms.checklist.ends = self.optional(entry.ends.as_ref(), &[])?;
         terms.stop_on = self.optional(entry.stop_on.as_ref(), &["event"])?;
         if let Some(button) = &entry.button {
-            terms.button = plain(button, MAX_BUTTON)?;
+            terms.button = checked_text(button, MAX_BUTTON)?;
         }
         for stop in &entry.stops {
             let at = time(&stop.at)?;
@@ -88,7 +88,9 @@ impl Reader<'_> {
                     format!("this stop must be between {previous} and {}", period.end),
                 ));
             }
-            terms.stops.push((at, plain(&stop.button, MAX_BUTTON)?));
+            terms
+                .stops
+                .push((at, checked_text(&stop.button, MAX_BUTTON)?));
         }
         if let Some(text) = &entry.stop_every {
             let every = time(text)?.since(Time::ZERO);
@@ -100,24 +102,24 @@ impl Reader<'_> {
             }
             terms.stop_every = Some(every);
         }
-        Ok(Proposal {
+        Ok(TermsWithScripts {
             terms: Terms::Break(terms),
             solution,
             near_misses: entry.near_misses.clone(),
         })
     }
 
-    fn rule(&self, place: &Spanned<file::Move>) -> Result<Rule, Problem> {
-        let entry = place.get_ref();
+    fn rule(&self, spanned: &Spanned<file::Move>) -> Result<Rule, Problem> {
+        let entry = spanned.get_ref();
         let grant = match (&entry.verbs[..], &entry.command, &entry.label) {
             ([_, ..], None, None) => Grant::Verbs(entry.verbs.clone()),
             ([], Some(command), Some(label)) => Grant::Command {
                 command: command.clone(),
-                label: plain(label, MAX_BUTTON)?,
+                label: checked_text(label, MAX_BUTTON)?,
             },
             _ => {
                 return Err(problem(
-                    place,
+                    spanned,
                     "a move has either do, or a command and a label",
                 ));
             }
@@ -138,7 +140,7 @@ impl Reader<'_> {
     }
 
     pub fn items(&self, entries: &[file::Item], variables: &[&str]) -> Result<Vec<Item>, Problem> {
-        self.count("items on its checklist", entries.len(), 1..=5)?;
+        self.require_count("items on its checklist", entries.len(), 1..=5)?;
         let item = |entry: &file::Item| {
             let given = [
                 (When::End, &entry.end),
@@ -160,7 +162,7 @@ impl Reader<'_> {
                 .as_ref()
                 .map(|text| self.template(text, variables));
             Ok(Item {
-                says: plain(&entry.says, MAX_LINE)?,
+                says: checked_text(&entry.says, MAX_LINE)?,
                 shows: shows.transpose()?.unwrap_or_default(),
                 when,
                 condition: self.expression(condition, variables)?,
@@ -169,13 +171,13 @@ impl Reader<'_> {
         entries.iter().map(item).collect()
     }
 
-    pub fn tuning(&self, entry: &file::Tune, start: &Run) -> Result<Proposal, Problem> {
+    pub fn tune_terms(&self, entry: &file::Tune, start: &Run) -> Result<TermsWithScripts, Problem> {
         const VARIABLES: &[&str] = &["scenario"];
-        self.count("settings", entry.settings.len(), 1..=3)?;
+        self.require_count("settings", entry.settings.len(), 1..=3)?;
         let plot = |chart: &file::Chart| match chart.at_most.xor(chart.at_least) {
             Some(target) if target.is_finite() && entry.settings.len() == 1 => Ok(Plot {
                 value: self.expression(&chart.value, VARIABLES)?,
-                label: plain(&chart.label, MAX_LINE)?,
+                label: checked_text(&chart.label, MAX_LINE)?,
                 target,
                 is_ceiling: chart.at_most.is_some(),
             }),
@@ -203,7 +205,7 @@ impl Reader<'_> {
                 .map(|(name, value)| format!("{name}={value}"))
                 .collect()
         };
-        Ok(Proposal {
+        Ok(TermsWithScripts {
             terms: Terms::Tune(terms),
             solution: script(&entry.solution),
             near_misses: entry.near_misses.iter().map(script).collect(),
@@ -211,7 +213,7 @@ impl Reader<'_> {
     }
 
     fn setting(&self, entry: &file::Setting) -> Result<Setting, Problem> {
-        self.count("values for each setting", entry.values.len(), 2..=10)?;
+        self.require_count("values for each setting", entry.values.len(), 2..=10)?;
         if entry
             .labels
             .as_ref()
@@ -224,14 +226,14 @@ impl Reader<'_> {
         }
         let param = entry.param.get_ref().clone();
         let mut values = Vec::new();
-        for (index, place) in entry.values.iter().enumerate() {
-            let value = &place.get_ref().0;
+        for (index, spanned) in entry.values.iter().enumerate() {
+            let value = &spanned.get_ref().0;
             Values::parse(self.system.params, &[(&param, value)])
-                .map_err(|why| problem(place, why))?;
+                .map_err(|why| problem(spanned, why))?;
             let label = entry
                 .labels
                 .as_ref()
-                .map(|labels| plain(&labels[index], MAX_BUTTON));
+                .map(|labels| checked_text(&labels[index], MAX_BUTTON));
             values.push((
                 value.clone(),
                 label.transpose()?.unwrap_or_else(|| value.clone()),
@@ -239,7 +241,7 @@ impl Reader<'_> {
         }
         Ok(Setting {
             param,
-            label: plain(&entry.label, MAX_LINE)?,
+            label: checked_text(&entry.label, MAX_LINE)?,
             values,
         })
     }
@@ -251,7 +253,7 @@ impl Reader<'_> {
                 seeds.push(*seed);
             }
         }
-        self.count(
+        self.require_count(
             "runs from its seeds and scenarios",
             seeds.len() * (entry.scenarios.len() + 1),
             2..=24,
@@ -278,7 +280,7 @@ impl Reader<'_> {
                 ))
             });
             scenarios.push(Trial {
-                scenario: plain(&scenario.name, MAX_LINE)?,
+                scenario: checked_text(&scenario.name, MAX_LINE)?,
                 seed: first_seed,
                 params,
                 commands: commands.collect::<Result<_, Problem>>()?,
@@ -295,11 +297,11 @@ impl Reader<'_> {
             .collect())
     }
 
-    pub fn diagnosing(&self, entry: &file::Diagnose) -> Result<Proposal, Problem> {
-        self.count("causes", entry.causes.len(), 3..=6)?;
+    pub fn diagnose_terms(&self, entry: &file::Diagnose) -> Result<TermsWithScripts, Problem> {
+        self.require_count("causes", entry.causes.len(), 3..=6)?;
         let mut causes: Vec<Cause> = Vec::new();
         for cause in &entry.causes {
-            let value = plain(&cause.value, MAX_BUTTON)?;
+            let value = checked_text(&cause.value, MAX_BUTTON)?;
             if !is_name(&value) || causes.iter().any(|other| other.value == value) {
                 return Err(problem(
                     &cause.value,
@@ -309,7 +311,7 @@ impl Reader<'_> {
             let refuted = cause.refuted.as_ref().map(|text| self.template(text, &[]));
             causes.push(Cause {
                 value,
-                label: plain(&cause.label, MAX_BUTTON)?,
+                label: checked_text(&cause.label, MAX_BUTTON)?,
                 detail: detail(cause.detail.as_ref())?,
                 refuted: refuted.transpose()?,
             });
@@ -320,18 +322,22 @@ impl Reader<'_> {
             real.len() == 1,
             "every cause needs refuted, except the real one",
         )?;
-        Ok(Proposal {
+        Ok(TermsWithScripts {
             solution: vec![real[0].command()],
             near_misses: others.iter().map(|cause| vec![cause.command()]).collect(),
             terms: Terms::Diagnose(causes),
         })
     }
 
-    pub fn deciding(&self, entry: &file::Decide, start: &Run) -> Result<Proposal, Problem> {
+    pub fn decide_terms(
+        &self,
+        entry: &file::Decide,
+        start: &Run,
+    ) -> Result<TermsWithScripts, Problem> {
         const BEFORE: &[&str] = &["event", "cause"];
         const AFTER: &[&str] = &["event", "cause", "choice", "answer"];
-        self.count("rounds", entry.rounds, 2..=8)?;
-        self.count("choices", entry.choices.len(), 2..=6)?;
+        self.require_count("rounds", entry.rounds, 2..=8)?;
+        self.require_count("choices", entry.choices.len(), 2..=6)?;
         // The real rule's answer is read from the run without the choice's command, and a Python
         // program has no recording of that run.
         self.require(
@@ -340,7 +346,7 @@ impl Reader<'_> {
         )?;
         for choice in &entry.choices {
             for text in [&choice.get_ref().value, &choice.get_ref().label] {
-                plain(&Text::new(choice.span(), text.clone()), MAX_BUTTON)?;
+                checked_text(&Text::new(choice.span(), text.clone()), MAX_BUTTON)?;
             }
         }
         let script = |values: &Vec<String>| {
@@ -370,7 +376,7 @@ impl Reader<'_> {
             command: entry
                 .command
                 .as_ref()
-                .map(|command| plain(command, MAX_LINE))
+                .map(|command| checked_text(command, MAX_LINE))
                 .transpose()?,
             show: entry
                 .show
@@ -379,7 +385,7 @@ impl Reader<'_> {
                 .transpose()?
                 .map(|show| show.since(Time::ZERO)),
         };
-        Ok(Proposal {
+        Ok(TermsWithScripts {
             terms: Terms::Decide(terms),
             solution: script(&entry.solution),
             near_misses: entry.near_misses.iter().map(script).collect(),

@@ -1,4 +1,4 @@
-//! The lesson folder of release 4f50318. Frozen.
+//! Reads a lesson folder in the format of release 4f50318. That format is frozen.
 
 use std::collections::BTreeMap;
 
@@ -41,7 +41,7 @@ pub(super) struct Manifest {
     pub steps: Vec<Step>,
     #[serde(default)]
     pub failures: Vec<Button>,
-    /// Its layout has not changed.
+    /// The `[code]` table, whose layout is the same in the current format.
     pub code: Option<toml::Table>,
 }
 
@@ -69,7 +69,7 @@ pub(super) struct Step {
     pub actions: Vec<Button>,
     #[serde(default)]
     pub by_code: bool,
-    /// Their layout has not changed.
+    /// The step's checks, whose layout is the same in the current format.
     #[serde(default)]
     pub checks: Vec<toml::Table>,
 }
@@ -146,7 +146,7 @@ pub fn check(entry: &toml::Table) -> Option<faultline_curriculum::Check> {
     })
 }
 
-/// The comment on a line of TOML. The parser drops them.
+/// The comment on a line of TOML, found by hand because the TOML parser drops comments.
 fn comment(line: &str) -> Option<&str> {
     let mut quote = None;
     let mut chars = line.char_indices();

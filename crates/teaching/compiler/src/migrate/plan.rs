@@ -15,16 +15,18 @@ use super::old::{self, Button, Lesson};
 /// The converted lesson without its text. In its actions, `code` is the name of a file.
 pub(super) struct Plan {
     pub opening: Run,
-    /// One for each old step.
+    /// An entry for each step of the old lesson.
     pub steps: Vec<Step>,
     pub failures: Vec<Action>,
 }
 
 #[derive(Default)]
 pub(super) struct Step {
-    /// Each becomes a step. In a step done by code, the last one runs the learner's program.
+    /// The actions, each of which becomes a step of the new lesson. In a programming step, the last
+    /// one runs the learner's program.
     pub actions: Vec<Action>,
-    /// Several buttons became one action, because the lesson would have had too many steps.
+    /// Whether several buttons were merged into one action, because the lesson would have had too
+    /// many steps.
     pub is_merged: bool,
     /// The buttons left over once the checks hold.
     pub alternatives: Vec<Action>,
@@ -45,13 +47,13 @@ impl Plan {
         let opening = planner.opening()?;
         let mut run = opening.clone();
         // One step is needed for the closing explanation.
-        let mut room = (MAX_STEPS_PER_LESSON - 1).saturating_sub(manifest.steps.len());
+        let mut spare_steps = (MAX_STEPS_PER_LESSON - 1).saturating_sub(manifest.steps.len());
         let mut steps = Vec::new();
         for old in &manifest.steps {
             let step = planner
-                .step(old, &mut run, room)
+                .step(old, &mut run, spare_steps)
                 .map_err(|why| format!("step {:?}: {why}", old.id))?;
-            room -= step.actions.len() - 1;
+            spare_steps -= step.actions.len() - 1;
             steps.push(step);
         }
         let failure = |button| planner.press(button, &mut opening.clone());
@@ -96,10 +98,10 @@ impl Planner<'_> {
         Ok(run)
     }
 
-    /// Converts a step into at most `room + 1` actions, and moves `run` to its end.
-    fn step(&self, old: &old::Step, run: &mut Run, room: usize) -> Result<Step, String> {
+    /// Converts a step into at most `spare_steps + 1` actions, and moves `run` to its end.
+    fn step(&self, old: &old::Step, run: &mut Run, spare_steps: usize) -> Result<Step, String> {
         let start = run.clone();
-        let mut holding = self.checks(old, run);
+        let mut passing_checks = self.checks(old, run);
         let mut step = Step::default();
         let mut is_done = false;
         for button in &old.actions {
@@ -108,12 +110,12 @@ impl Planner<'_> {
                 self.press(button, &mut after)?;
                 let from = after.at - nanos(&button.play)?;
                 step.alternatives
-                    .push(replacing(&button.label, &after, from));
+                    .push(action_replacing_run(&button.label, &after, from));
                 continue;
             }
             step.actions.push(self.press(button, run)?);
-            step.already = std::mem::replace(&mut holding, self.checks(old, run));
-            is_done = !old.by_code && holding.iter().all(|holds| *holds);
+            step.already = std::mem::replace(&mut passing_checks, self.checks(old, run));
+            is_done = !old.by_code && passing_checks.iter().all(|holds| *holds);
         }
         if old.by_code {
             // Programs were judged at the end of the timeline.
@@ -128,8 +130,8 @@ impl Planner<'_> {
             });
         }
         let last = step.actions.last().ok_or("it has no button")?;
-        if step.actions.len() > room + 1 {
-            step.actions = vec![replacing(&last.label, run, start.at.min(run.at))];
+        if step.actions.len() > spare_steps + 1 {
+            step.actions = vec![action_replacing_run(&last.label, run, start.at.min(run.at))];
             step.is_merged = true;
             step.already.clear();
         }
@@ -164,7 +166,7 @@ impl Planner<'_> {
         } else {
             Action {
                 code: action.code,
-                ..replacing(&button.label, run, from)
+                ..action_replacing_run(&button.label, run, from)
             }
         })
     }
@@ -208,7 +210,7 @@ impl Planner<'_> {
 }
 
 /// An action that puts a whole run on the stage, and plays it from a time to its cursor.
-fn replacing(label: &str, run: &Run, from: u64) -> Action {
+fn action_replacing_run(label: &str, run: &Run, from: u64) -> Action {
     let mut action = Action {
         label: label.to_owned(),
         run: Some(Run {

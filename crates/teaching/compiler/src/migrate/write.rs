@@ -166,11 +166,11 @@ impl Writer {
             }
             options.push(short);
         }
-        let right = question
+        let answer_index = question
             .options
             .iter()
             .position(|option| *option == question.answer);
-        let answer = right
+        let answer = answer_index
             .map_or(&question.answer, |index| &options[index])
             .clone();
         field("options", options) + &field("answer", answer)
@@ -193,7 +193,7 @@ impl Writer {
     fn failures(&mut self, plan: &Plan) {
         let mut failures: Vec<_> = plan.failures.iter().collect();
         for action in plan.steps.iter().flat_map(|step| &step.alternatives) {
-            let place = if failures.len() < MAX_FAILURES {
+            let outcome = if failures.len() < MAX_FAILURES {
                 failures.push(action);
                 "is now among the failures"
             } else {
@@ -204,9 +204,10 @@ impl Writer {
                 );
                 "is commented out, because the list of failures is full"
             };
-            self.out
-                .attention
-                .push(format!("the alternative button {:?} {place}", action.label));
+            self.out.attention.push(format!(
+                "the alternative button {:?} {outcome}",
+                action.label
+            ));
         }
         for action in failures {
             self.out.manifest.extend([
@@ -238,11 +239,11 @@ impl Writer {
     }
 
     /// Cuts a text that is too long after a whole word.
-    fn fit(&mut self, what: &'static str, text: &str, limit: usize) -> String {
+    fn fit(&mut self, field_name: &'static str, text: &str, limit: usize) -> String {
         if text.chars().count() <= limit {
             return text.to_owned();
         }
-        self.shortened.push(what);
+        self.shortened.push(field_name);
         let start: String = text.chars().take(limit - 1).collect();
         let words = start.rsplit_once(' ').map_or(&*start, |(words, _)| words);
         format!("{}…", words.trim_end_matches([',', ':', ';', '.', ' ']))
@@ -283,13 +284,13 @@ impl Writer {
         self.fit("narration", text.unwrap_or(fallback), MAX_SENTENCE)
     }
 
-    fn report_shortened(&mut self, place: &str) {
+    fn report_shortened(&mut self, location: &str) {
         self.shortened.dedup();
         if !self.shortened.is_empty() {
             let parts = std::mem::take(&mut self.shortened).join(" and ");
             self.out
                 .attention
-                .push(format!("{place}: shortened its {parts}"));
+                .push(format!("{location}: shortened its {parts}"));
         }
     }
 }
@@ -297,7 +298,7 @@ impl Writer {
 fn checks(old: &old::Step, step: &plan::Step) -> String {
     let mut lines = String::new();
     for (index, mut check) in old.checks.iter().cloned().enumerate() {
-        // An earlier button of the same step may have changed whether it holds.
+        // An earlier button of the same step may have changed whether the check already holds.
         if step.actions.len() > 1
             && let Some(holds) = step.already.get(index)
         {

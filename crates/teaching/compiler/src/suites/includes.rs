@@ -7,7 +7,7 @@ use faultline_run::error::listed;
 use faultline_suites::is_exploration;
 use serde::Deserialize;
 
-use super::{Place, rules};
+use super::{SuiteReporter, rules};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -25,52 +25,57 @@ pub(super) struct Include {
 type Scoped = (Requirement, Vec<String>);
 
 /// Adds what a suite includes; `earlier` are the suites before it, as they are written.
-pub(super) fn apply(suite: &mut Suite, includes: &[Include], earlier: &[Suite], place: &mut Place) {
+pub(super) fn apply(
+    suite: &mut Suite,
+    includes: &[Include],
+    earlier: &[Suite],
+    reporter: &mut SuiteReporter,
+) {
     if includes.is_empty() {
         return;
     }
     let mut scoped = Vec::new();
     for requirement in &suite.requirements {
         for id in ids(suite).filter(|id| requirement.applies_to(id)) {
-            widen(&mut scoped, requirement, id);
+            add_to_scope(&mut scoped, requirement, id);
         }
     }
     // Keep this stage's own parameters out of the scenarios that it includes from other stages.
     let shared = std::mem::take(&mut suite.params);
-    let own = suite
+    let scenario_params = suite
         .scenarios
         .iter_mut()
         .map(|scenario| &mut scenario.params);
-    for params in own.chain(suite.search.as_mut().map(|search| &mut search.params)) {
+    for params in scenario_params.chain(suite.search.as_mut().map(|search| &mut search.params)) {
         *params = shared.clone().into_iter().chain(params.clone()).collect();
     }
     for (index, include) in includes.iter().enumerate() {
-        rules::text(place, "an included stage's name", &include.name, 20);
+        rules::check_text(reporter, "an included stage's name", &include.name, 20);
         if includes[..index]
             .iter()
             .any(|other| other.step == include.step)
         {
-            place.near(&include.step, "this stage is already included");
-        } else if let Some(stage) = include.stage(earlier, place) {
+            reporter.report_at(&include.step, "this stage is already included");
+        } else if let Some(stage) = include.stage(earlier, reporter) {
             include.copy(stage, suite, &mut scoped);
         }
     }
     let all: Vec<_> = ids(suite).map(String::from).collect();
     suite.requirements = scoped
         .into_iter()
-        .map(|entry| limited(entry, &all))
+        .map(|entry| with_scope(entry, &all))
         .collect();
 }
 
 impl Include {
     /// Finds the included suite, and reports any other name that it does not contain.
-    fn stage<'a>(&self, earlier: &'a [Suite], place: &mut Place) -> Option<&'a Suite> {
-        let mut expect = |what: &str, names: &[String], known: Vec<&str>| {
+    fn stage<'a>(&self, earlier: &'a [Suite], reporter: &mut SuiteReporter) -> Option<&'a Suite> {
+        let mut expect = |noun: &str, names: &[String], known: Vec<&str>| {
             for name in names.iter().filter(|name| !known.contains(&name.as_str())) {
                 let allowed = listed(known.iter().copied());
-                place.near(
+                reporter.report_at(
                     name,
-                    format!("there is no {what} {name:?}; allowed: {allowed}"),
+                    format!("there is no {noun} {name:?}; allowed: {allowed}"),
                 );
             }
         };
@@ -107,7 +112,7 @@ impl Include {
             }
             let copy = self.standalone(stage, scenario.clone());
             for requirement in requirements {
-                widen(scoped, requirement, &copy.id);
+                add_to_scope(scoped, requirement, &copy.id);
             }
             suite.scenarios.push(copy);
         }
@@ -130,7 +135,7 @@ impl Include {
             } else {
                 scenario.until
             },
-            seeds: Some(self.seeds.map_or(seeds, |most| seeds.min(most.get()))),
+            seeds: Some(self.seeds.map_or(seeds, |limit| seeds.min(limit.get()))),
             ..scenario
         }
     }
@@ -151,7 +156,7 @@ fn subject(requirement: &Requirement) -> &String {
 }
 
 /// Notes that a requirement applies to one more scenario.
-fn widen(scoped: &mut Vec<Scoped>, requirement: &Requirement, id: &str) {
+fn add_to_scope(scoped: &mut Vec<Scoped>, requirement: &Requirement, id: &str) {
     let bare = Requirement {
         only: Vec::new(),
         except: Vec::new(),
@@ -164,7 +169,7 @@ fn widen(scoped: &mut Vec<Scoped>, requirement: &Requirement, id: &str) {
 }
 
 /// Limits a requirement with whichever of `only` and `except` is shorter, as learners read them.
-fn limited((requirement, only): Scoped, all: &[String]) -> Requirement {
+fn with_scope((requirement, only): Scoped, all: &[String]) -> Requirement {
     let is_left_out = |id: &&String| requirement.applies_to(id) && !only.contains(id);
     let except: Vec<_> = all.iter().filter(is_left_out).cloned().collect();
     if except.len() < only.len() {

@@ -11,43 +11,43 @@ use faultline_systems::code::Player;
 use faultline_systems::commands::Names;
 use faultline_systems::{SystemInfo, Values, checkers, find, number, registry};
 
-use super::Place;
+use super::SuiteReporter;
 use super::includes::ids;
 use crate::protocol::Checks;
 
 const SCENARIOS_MAX: usize = 30;
-/// Seeds of one scenario, and runs of the search.
+/// The most seeds of one scenario, and the most runs of the search.
 const RUNS_MAX: u32 = 1_000;
 const STEPS_MAX: u64 = 400_000_000;
-/// Seeds with which a scenario's random choices are tried.
-const SEEDS_READ: u64 = 8;
+/// The number of seeds with which a scenario's random choices are checked.
+const SEEDS_CHECKED: u64 = 8;
 
-pub(super) fn check(suite: &Suite, place: &mut Place) {
+pub(super) fn check(suite: &Suite, reporter: &mut SuiteReporter) {
     // An unknown system is reported in lesson.toml.
     let Some(system) = find(&suite.system) else {
         return;
     };
-    text(place, "the goal", &suite.goal, 100);
+    check_text(reporter, "the goal", &suite.goal, 100);
     if suite.requirements.is_empty() {
-        place.near("", "a suite needs at least one requirement");
+        reporter.report_at("", "a suite needs at least one requirement");
     }
     let scenarios = suite.scenarios.iter();
     let written = scenarios.filter(|scenario| !is_exploration(scenario));
     if !(1..=SCENARIOS_MAX).contains(&written.count()) {
-        place.near(
+        reporter.report_at(
             "",
             format!("a suite must have 1 to {SCENARIOS_MAX} scenarios"),
         );
     }
     if !(1..=STEPS_MAX).contains(&suite.steps) {
-        place.near("", format!("steps must be from 1 to {STEPS_MAX}"));
+        reporter.report_at("", format!("steps must be from 1 to {STEPS_MAX}"));
     }
     let mut ids: Vec<&str> = Vec::new();
     for Scenario { id, .. } in &suite.scenarios {
         if id.is_empty() || !is_name(id) || id == SEARCH || ids.contains(&id.as_str()) {
             let message =
                 "a scenario's id must be unique, use only a-z 0-9 - _, and not be \"search\"";
-            place.near(id, message);
+            reporter.report_at(id, message);
         }
         ids.push(id);
     }
@@ -56,60 +56,68 @@ pub(super) fn check(suite: &Suite, place: &mut Place) {
         .as_ref()
         .is_some_and(|search| search.faults.is_empty())
     {
-        place.near("", "the search needs at least one kind of fault");
+        reporter.report_at("", "the search needs at least one kind of fault");
     }
     for entry in suite.scenarios.iter().chain(&suite.search_scenario()) {
-        if let Err(problem) = scenario(suite, entry, place) {
-            place.near(&entry.id, format!("in {:?}: {problem}", entry.id));
+        if let Err(problem) = check_scenario(suite, entry, reporter) {
+            reporter.report_at(&entry.id, format!("in {:?}: {problem}", entry.id));
         }
     }
     let checks = Checks::of(system);
     for entry in &suite.requirements {
-        text(place, "a requirement", &entry.text, 200);
-        if let Err(problem) = requirement(entry, system, &checks) {
-            place.near(&entry.text, problem);
+        check_text(reporter, "a requirement", &entry.text, 200);
+        if let Err(problem) = check_requirement(entry, system, &checks) {
+            reporter.report_at(&entry.text, problem);
         }
     }
-    let limited = suite.requirements.iter();
-    let limited =
-        limited.flat_map(|requirement| requirement.only.iter().chain(&requirement.except));
-    check_ids(suite, limited, place);
+    let named_ids = suite.requirements.iter();
+    let named_ids =
+        named_ids.flat_map(|requirement| requirement.only.iter().chain(&requirement.except));
+    check_ids(suite, named_ids, reporter);
 }
 
 /// Checks the suite's wrong and right programs. A wrong program may name an included scenario, so
 /// call this after those have been added.
-pub(super) fn check_variants(suite: &Suite, place: &mut Place) {
+pub(super) fn check_variants(suite: &Suite, reporter: &mut SuiteReporter) {
     let catching = suite.wrong.iter().map(|variant| &variant.fails);
-    check_ids(suite, catching.filter(|id| !id.is_empty()), place);
+    check_ids(suite, catching.filter(|id| !id.is_empty()), reporter);
     for variant in suite
         .right
         .iter()
         .filter(|variant| !variant.fails.is_empty())
     {
-        place.near(&variant.name, "only a wrong program can have fails");
+        reporter.report_at(&variant.name, "only a wrong program can have fails");
     }
 }
 
-fn check_ids<'a>(suite: &Suite, named: impl Iterator<Item = &'a String>, place: &mut Place) {
+fn check_ids<'a>(
+    suite: &Suite,
+    named: impl Iterator<Item = &'a String>,
+    reporter: &mut SuiteReporter,
+) {
     for id in named.filter(|id| !ids(suite).any(|known| known == *id)) {
         let allowed = listed(ids(suite));
-        place.near(
+        reporter.report_at(
             id,
             format!("there is no scenario {id:?}; allowed: {allowed}"),
         );
     }
 }
 
-pub(super) fn text(place: &mut Place, what: &str, text: &str, most: usize) {
-    if let Some(problem) = text_problem(text, most) {
-        place.near(text, format!("{what} {problem}"));
+pub(super) fn check_text(reporter: &mut SuiteReporter, noun: &str, text: &str, max_chars: usize) {
+    if let Some(problem) = text_problem(text, max_chars) {
+        reporter.report_at(text, format!("{noun} {problem}"));
     }
 }
 
-fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(), String> {
-    text(place, "a scenario's name", &scenario.name, 40);
+fn check_scenario(
+    suite: &Suite,
+    scenario: &Scenario,
+    reporter: &mut SuiteReporter,
+) -> Result<(), String> {
+    check_text(reporter, "a scenario's name", &scenario.name, 40);
     if !scenario.detail.is_empty() && !is_exploration(scenario) {
-        text(place, "a scenario's detail", &scenario.detail, 80);
+        check_text(reporter, "a scenario's detail", &scenario.detail, 80);
     }
     if !(1..=RUNS_MAX).contains(&scenario.seeds.unwrap_or(suite.seeds)) {
         return Err(format!("the number of runs must be from 1 to {RUNS_MAX}"));
@@ -118,7 +126,7 @@ fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(),
         return Err("no requirement applies to it".to_owned());
     }
     let mut tried: Vec<Case> = Vec::new();
-    for seed in 1..=SEEDS_READ {
+    for seed in 1..=SEEDS_CHECKED {
         let case = Case::new(suite, scenario, seed)?;
         // Skip cases that differ only in timing, because every CLI command that reads the course
         // has to start these runs.
@@ -129,7 +137,7 @@ fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(),
             continue;
         }
         let request = case.request(suite, "");
-        // A fault may name a machine that only a program would buy.
+        // A fault may name a machine that exists only once a program has created it.
         let with_program = |error: faultline_run::RunError| {
             let program = Rc::new(Player::new(Rc::default()));
             (request.start(registry(), 0, Some(program))).map_err(|_| error.to_string())
@@ -145,7 +153,7 @@ fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(),
     Ok(())
 }
 
-fn requirement(
+fn check_requirement(
     requirement: &Requirement,
     system: &SystemInfo,
     checks: &Checks,
@@ -164,12 +172,12 @@ fn requirement(
     if needs_number && number::read(value).is_none() {
         return Err(format!("value must be a number, not {value:?}"));
     }
-    let one_of = |what: &str, name: &str, names: Vec<&str>| {
+    let one_of = |noun: &str, name: &str, names: Vec<&str>| {
         if names.contains(&name) {
             Ok(())
         } else {
             Err(format!(
-                "{} has no {what} {name:?}; allowed: {}",
+                "{} has no {noun} {name:?}; allowed: {}",
                 system.name,
                 listed(names.into_iter())
             ))

@@ -9,8 +9,8 @@ use faultline_sim::Span;
 use faultline_sweeps::Curves;
 use faultline_systems::SystemInfo;
 
-use super::{Problem, at, read, source, stop_of};
-use crate::figures::{Charted, misquotation, text_at};
+use super::{Problem, error_at, read, source, stop_of};
+use crate::figures::{StepChart, misquotation, text_at};
 
 /// Runs the sweeps, and checks their figures.
 pub(crate) fn prove(
@@ -18,7 +18,7 @@ pub(crate) fn prove(
     lesson: &Lesson,
     engine: Option<&dyn Engine>,
     diagnostics: &mut Diagnostics,
-) -> Vec<Charted> {
+) -> Vec<StepChart> {
     let Some((source, system)) = source(files, lesson) else {
         return Vec::new();
     };
@@ -51,7 +51,7 @@ pub(crate) fn prove(
                 diagnostics.add(&source, span, message);
             }
         }
-        charts.push(charted(step, &entry, curves));
+        charts.push(step_chart(step, &entry, curves));
     }
     charts
 }
@@ -60,11 +60,11 @@ fn check(figure: &Figure, text: &str, curves: &Curves, system: &SystemInfo) -> R
     let titles = curves.titles();
     let says = &figure.says;
     let line = match &figure.line {
-        Some(title) => titles.iter().position(|own| own == title),
+        Some(title) => titles.iter().position(|other| other == title),
         None => (titles.len() == 1).then_some(0),
     };
     let allowed = listed(titles.iter().map(String::as_str));
-    let line = line.ok_or_else(|| at(says)(format!("`line` must be one of: {allowed}")))?;
+    let line = line.ok_or_else(|| error_at(says)(format!("`line` must be one of: {allowed}")))?;
     let stop = stop_of(&figure.at, curves.plan(), system)?;
     let point = curves.point(line, stop);
     let value = match figure.of {
@@ -73,14 +73,14 @@ fn check(figure: &Figure, text: &str, curves: &Curves, system: &SystemInfo) -> R
         Statistic::Max => point.map(|point| point.max),
         Statistic::Theory => curves.theory(line, stop).map(|theory| theory.value),
     };
-    let value = value.ok_or_else(|| at(says)("the chart has no such value at this point"))?;
+    let value = value.ok_or_else(|| error_at(says)("the chart has no such value at this point"))?;
     match misquotation(says.get_ref(), text, [curves.scaled(value), value]) {
-        Some(problem) => Err(at(says)(problem)),
+        Some(problem) => Err(error_at(says)(problem)),
         None => Ok(()),
     }
 }
 
-fn charted(step: usize, entry: &Entry, curves: Curves) -> Charted {
+fn step_chart(step: usize, entry: &Entry, curves: Curves) -> StepChart {
     let plan = curves.plan();
     let chart = curves.chart(None);
     let mut labels = vec![curves.x_label(), curves.y_label()];
@@ -113,7 +113,7 @@ fn charted(step: usize, entry: &Entry, curves: Curves) -> Charted {
             .iter()
             .flat_map(|command| [time(command.at), command.text.clone()]),
     );
-    Charted {
+    StepChart {
         step,
         labels,
         sources,

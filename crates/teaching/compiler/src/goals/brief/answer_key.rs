@@ -1,7 +1,7 @@
 //! The part of a brief that only its author sees: its idea, and the designs that put it to the test.
 //!
-//! Lint uses them to check that the brief needs the idea that it teaches. The idea and the losing
-//! designs stay in the compiler, and never judge a learner.
+//! Lint uses the answer key to check that the brief cannot be won without the idea that it teaches.
+//! The idea and the losing designs stay in the compiler, and are never used to assess a learner.
 
 use std::ops::Range;
 
@@ -22,12 +22,12 @@ use crate::goals::reader::{Reader, problem};
 pub struct AnswerKey {
     /// The brief.
     pub goal: Goal,
-    /// Where its id and its par are in the file.
-    pub(super) place: Range<usize>,
-    pub(super) par_place: Range<usize>,
+    /// The byte ranges in the file of the brief's id and of its par (the target score).
+    pub(super) span: Range<usize>,
+    pub(super) par_span: Range<usize>,
     /// Conditions, of which a design that uses the idea meets at least one.
     pub(super) idea: Vec<Spanned<Expr>>,
-    /// The reference comes first.
+    /// The designs that must win, starting with the reference solution.
     pub(super) solutions: Vec<Specimen>,
     pub(super) without_idea: Vec<Specimen>,
     pub(super) near_misses: Vec<Specimen>,
@@ -36,15 +36,15 @@ pub struct AnswerKey {
 /// A design that lint tests.
 #[derive(Clone)]
 pub(super) struct Specimen {
-    /// Its name in messages.
+    /// The design's name in messages.
     pub name: String,
-    pub place: Range<usize>,
+    pub span: Range<usize>,
     pub design: Design,
 }
 
 impl Specimen {
     pub fn problem(&self, predicate: &str) -> Problem {
-        (self.place.clone(), format!("{} {predicate}", self.name))
+        (self.span.clone(), format!("{} {predicate}", self.name))
     }
 }
 
@@ -87,13 +87,14 @@ impl AnswerKey {
     /// the last name that the message quotes, or else at the brief's id.
     fn locate(&self, message: String, text: &str) -> Problem {
         let name = message.rsplit('"').nth(1);
-        let offset = name.and_then(|name| text[self.place.start..].find(name));
-        let at = self.place.start + offset.unwrap_or(0);
+        let offset = name.and_then(|name| text[self.span.start..].find(name));
+        let at = self.span.start + offset.unwrap_or(0);
         (at..at, message)
     }
 }
 
-/// The first prompt that a learner could not follow, having followed those before it.
+/// Describes the first coaching prompt that a learner could not follow, having followed those
+/// before it.
 fn coaching_mistake(brief: &Brief) -> Option<String> {
     let rules = brief.rules();
     let mut design = brief.starter().clone();
@@ -128,25 +129,25 @@ fn coaching_mistake(brief: &Brief) -> Option<String> {
 
 impl Reader<'_> {
     pub fn answer_key(&self, entry: &file::Brief, goal: Goal) -> Result<AnswerKey, Problem> {
-        self.count("conditions under idea", entry.idea.len(), 1..=4)?;
-        self.count("other_solutions", entry.other_solutions.len(), 0..=6)?;
-        self.count(
+        self.require_count("conditions under idea", entry.idea.len(), 1..=4)?;
+        self.require_count("other_solutions", entry.other_solutions.len(), 0..=6)?;
+        self.require_count(
             "designs under without_idea",
             entry.without_idea.len(),
             1..=6,
         )?;
-        self.count("near_misses", entry.near_misses.len(), 0..=12)?;
+        self.require_count("near_misses", entry.near_misses.len(), 0..=12)?;
         let brief = Brief::of(&goal).map_err(|why| self.problem(why))?;
         let reference = Specimen {
             name: "the solution".to_owned(),
-            place: entry.solution.span(),
+            span: entry.solution.span(),
             design: self.design(&entry.solution, brief.starter())?,
         };
         let list = |field: &str, entries: &[DesignEntry]| -> Result<Vec<_>, Problem> {
             let specimen = |(entry, number): (&DesignEntry, usize)| {
                 Ok(Specimen {
                     name: format!("design {number} of {field}"),
-                    place: entry.span(),
+                    span: entry.span(),
                     design: self.design(entry, &reference.design)?,
                 })
             };
@@ -160,8 +161,8 @@ impl Reader<'_> {
         }
         Ok(AnswerKey {
             goal,
-            place: self.place(),
-            par_place: entry.par.cost.span(),
+            span: self.id_span(),
+            par_span: entry.par.cost.span(),
             idea,
             solutions,
             without_idea: list("without_idea", &entry.without_idea)?,

@@ -1,4 +1,4 @@
-//! A design in words: how it differs from a brief's starter.
+//! Describes in words how a design differs from a brief's starter.
 
 use faultline_briefs::Brief;
 use faultline_design::{Design, Item};
@@ -14,20 +14,20 @@ pub fn solution_in_words(goal: &Goal) -> Vec<String> {
         return Vec::new();
     };
     let setting = |(item, spec, value)| describe_setting(&design, item, spec, value);
-    let mut lines = parts(&brief, &design);
-    lines.extend(settings(&brief, &design).into_iter().map(setting));
+    let mut lines = part_changes(&brief, &design);
+    lines.extend(changed_settings(&brief, &design).into_iter().map(setting));
     lines
 }
 
 /// The changes on one line, with the settings as an author writes them.
 pub(super) fn summary(brief: &Brief, design: &Design) -> String {
-    let mut words = parts(brief, design);
-    for (item, spec, value) in settings(brief, design) {
-        words.push(format!("{}.{}={value}", design.id(item), spec.name));
+    let mut changes = part_changes(brief, design);
+    for (item, spec, value) in changed_settings(brief, design) {
+        changes.push(format!("{}.{}={value}", design.id(item), spec.name));
     }
     // Equal designs then have equal summaries, in whatever order their parts were added.
-    words.sort_by_key(|change| (change.contains('='), change.clone()));
-    words.join(", ")
+    changes.sort_by_key(|change| (change.contains('='), change.clone()));
+    changes.join(", ")
 }
 
 fn describe_setting(design: &Design, item: Item, spec: &ParamSpec, value: Value) -> String {
@@ -50,7 +50,7 @@ fn describe_setting(design: &Design, item: Item, spec: &ParamSpec, value: Value)
     )
 }
 
-fn parts(brief: &Brief, design: &Design) -> Vec<String> {
+fn part_changes(brief: &Brief, design: &Design) -> Vec<String> {
     let starter = brief.starter();
     let mut lines = Vec::new();
     for part in starter
@@ -63,19 +63,19 @@ fn parts(brief: &Brief, design: &Design) -> Vec<String> {
     for (index, part) in design.parts.iter().enumerate() {
         if let (None, Some(link)) = (starter.find(&part.name), design.incoming(index).next()) {
             let caller = design.parts[design.connections[link].from].label();
-            let place = if part.kind.is_aside() {
+            let position = if part.kind.is_aside() {
                 "beside"
             } else {
                 "after"
             };
-            lines.push(format!("Add {} {place} {caller}", part.label()));
+            lines.push(format!("Add {} {position} {caller}", part.label()));
         }
     }
     lines
 }
 
 /// The settings that a learner may change, except for those that are as in the starter.
-fn settings(brief: &Brief, design: &Design) -> Vec<(Item, &'static ParamSpec, Value)> {
+fn changed_settings(brief: &Brief, design: &Design) -> Vec<(Item, &'static ParamSpec, Value)> {
     let before = brief.starter().parameters();
     let changed = design.parameters().into_iter().filter(|setting| {
         setting.is_relevant

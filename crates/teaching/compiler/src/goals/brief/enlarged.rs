@@ -8,7 +8,7 @@ use faultline_systems::ParamKind;
 use super::AnswerKey;
 
 /// The settings that cost money.
-const AMOUNTS: [&str; 7] = [
+const COSTLY_SETTINGS: [&str; 7] = [
     "instances",
     "min_instances",
     "max_instances",
@@ -18,10 +18,10 @@ const AMOUNTS: [&str; 7] = [
     "capacity",
 ];
 /// The settings that are free to raise, and only make a request wait longer.
-const PATIENCE: [&str; 3] = ["queue", "timeout", "max_calls"];
+const WAITING_SETTINGS: [&str; 3] = ["queue", "timeout", "max_calls"];
 
 /// A setting of one part or connection.
-type Dial = (Item, &'static str);
+type SettingId = (Item, &'static str);
 
 /// Whether a design obeys a brief's rules, and may be within its budget.
 pub(super) fn is_allowed(brief: &Brief, design: &Design) -> bool {
@@ -32,30 +32,32 @@ pub(super) fn is_allowed(brief: &Brief, design: &Design) -> bool {
 pub(super) fn designs(key: &AnswerKey, brief: &Brief) -> Vec<Design> {
     let starter = brief.starter();
     // An enlarged starter must lose even if it meets the author's conditions for the idea.
-    let freely = Spender {
+    let unrestricted = Enlarger {
         brief,
         accepts: &|design| is_allowed(brief, design),
     };
-    let mut all = Vec::from(freely.evenly(starter));
-    for dial in dials(starter, &AMOUNTS) {
-        all.push(freely.spend(starter, &[dial]));
+    let mut all = Vec::from(unrestricted.enlarge_evenly(starter));
+    for setting_id in settings_named(starter, &COSTLY_SETTINGS) {
+        all.push(unrestricted.maximise(starter, &[setting_id]));
     }
-    let short_of_idea = Spender {
+    let without_idea_enlarger = Enlarger {
         brief,
         accepts: &|design| is_allowed(brief, design) && !key.has_idea(brief, design),
     };
-    all.extend(short_of_idea.evenly(&short_of_idea.with_every_part(starter)));
+    all.extend(
+        without_idea_enlarger.enlarge_evenly(&without_idea_enlarger.with_every_part(starter)),
+    );
     for specimen in &key.without_idea {
-        all.extend(short_of_idea.evenly(&specimen.design));
+        all.extend(without_idea_enlarger.enlarge_evenly(&specimen.design));
     }
-    let spread = short_of_idea.spend(starter, &dials(starter, &["zones"]));
+    let spread = without_idea_enlarger.maximise(starter, &settings_named(starter, &["zones"]));
     if spread != *starter {
-        all.extend(short_of_idea.evenly(&spread));
+        all.extend(without_idea_enlarger.enlarge_evenly(&spread));
     }
     all
 }
 
-fn dials(design: &Design, names: &[&str]) -> Vec<Dial> {
+fn settings_named(design: &Design, names: &[&str]) -> Vec<SettingId> {
     let all = design.parameters().into_iter();
     let named = all.filter(|setting| setting.is_relevant && names.contains(&setting.spec.name));
     named
@@ -63,12 +65,12 @@ fn dials(design: &Design, names: &[&str]) -> Vec<Dial> {
         .collect()
 }
 
-struct Spender<'a> {
+struct Enlarger<'a> {
     brief: &'a Brief,
     accepts: &'a dyn Fn(&Design) -> bool,
 }
 
-impl Spender<'_> {
+impl Enlarger<'_> {
     fn with_every_part(&self, design: &Design) -> Design {
         let rules = self.brief.rules();
         rules
@@ -83,21 +85,21 @@ impl Spender<'_> {
     }
 
     /// The design with more of every amount, and then also with the longest queues and timeouts.
-    fn evenly(&self, design: &Design) -> [Design; 2] {
-        let larger = self.spend(design, &dials(design, &AMOUNTS));
-        let patient = self.spend(&larger, &dials(design, &PATIENCE));
-        [larger, patient]
+    fn enlarge_evenly(&self, design: &Design) -> [Design; 2] {
+        let larger = self.maximise(design, &settings_named(design, &COSTLY_SETTINGS));
+        let with_longest_waits = self.maximise(&larger, &settings_named(design, &WAITING_SETTINGS));
+        [larger, with_longest_waits]
     }
 
     /// Raises some settings in turn, until none of them can go any higher.
-    fn spend(&self, design: &Design, dials: &[Dial]) -> Design {
+    fn maximise(&self, design: &Design, settings: &[SettingId]) -> Design {
         let mut design = design.clone();
         // Repeat until nothing grows: raising one setting may unblock another, as a higher maximum
         // allows more instances.
         let mut has_grown = true;
         while std::mem::take(&mut has_grown) {
-            for &dial in dials {
-                if let Some(next) = self.raised(&design, dial) {
+            for &setting_id in settings {
+                if let Some(next) = self.raised(&design, setting_id) {
                     design = next;
                     has_grown = true;
                 }
@@ -106,14 +108,17 @@ impl Spender<'_> {
         design
     }
 
-    fn raised(&self, design: &Design, (item, name): Dial) -> Option<Design> {
+    fn raised(&self, design: &Design, (item, name): SettingId) -> Option<Design> {
         let values = design.values(item);
         let next = match self.brief.rules().allowed(design, item, name)?.kind {
             // Zero means unlimited, so it cannot be raised.
             _ if name == "max_calls" && values.int(name) == 0 => return None,
             ParamKind::Int { min, max, .. } if values.int(name) < max => {
-                let now = values.int(name);
-                (now + (now / 10).max(1)).max(min).min(max).to_string()
+                let current = values.int(name);
+                (current + (current / 10).max(1))
+                    .max(min)
+                    .min(max)
+                    .to_string()
             }
             ParamKind::Span { max, .. } if values.span(name) < max => max.to_string(),
             _ => return None,

@@ -9,13 +9,13 @@ use super::file;
 use crate::goals::Problem;
 use crate::goals::reader::{problem, time};
 
-fn lasts(text: Option<&Text>) -> Result<Option<Span>, Problem> {
+fn parse_duration(text: Option<&Text>) -> Result<Option<Span>, Problem> {
     text.map(|text| Ok(time(text)?.since(Time::ZERO)))
         .transpose()
 }
 
 pub(super) fn event(entry: &file::Event) -> Result<Event, Problem> {
-    let harm = harm(&entry.harm, entry.by, &entry.parts, &entry.connections)?;
+    let harm = parse_harm(&entry.harm, entry.by, &entry.parts, &entry.connections)?;
     if harm.extent() == Extent::Zone {
         return Err(problem(
             &entry.harm,
@@ -26,7 +26,7 @@ pub(super) fn event(entry: &file::Event) -> Result<Event, Problem> {
         harm,
         parts: [&entry.parts[..], &entry.connections[..]].concat(),
         at: time(&entry.at)?,
-        lasts: lasts(entry.lasts.as_ref())?,
+        lasts: parse_duration(entry.lasts.as_ref())?,
     })
 }
 
@@ -37,17 +37,17 @@ pub(super) fn threat(entry: &file::Fault) -> Result<Threat, Problem> {
             "between needs two times, as in [\"2s\", \"6s\"]",
         ));
     };
-    let harm = harm(&entry.harm, entry.by, &entry.parts, &entry.connections)?;
+    let harm = parse_harm(&entry.harm, entry.by, &entry.parts, &entry.connections)?;
     Ok(Threat {
         harm,
         parts: [&entry.parts[..], &entry.connections[..]].concat(),
         between: (time(from)?, time(to)?),
-        lasts: lasts(entry.lasts.as_ref())?,
+        lasts: parse_duration(entry.lasts.as_ref())?,
     })
 }
 
 /// The fault that `do` names, checked against the fields beside it.
-fn harm(
+fn parse_harm(
     text: &Text,
     by: Option<u32>,
     parts: &[String],

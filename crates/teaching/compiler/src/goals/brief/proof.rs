@@ -1,4 +1,5 @@
-//! Proving a brief by testing designs: those with its idea win, and those without it lose.
+//! Checks a brief by testing designs: those that use its idea must win, and those that do not must
+//! lose.
 
 use faultline_briefs::{Brief, Outcome, Report, Score};
 use faultline_curriculum::Lesson;
@@ -71,7 +72,7 @@ impl AnswerKey {
     fn starter(&self, brief: &Brief) -> Specimen {
         Specimen {
             name: "the starter".to_owned(),
-            place: self.place.clone(),
+            span: self.span.clone(),
             design: brief.starter().clone(),
         }
     }
@@ -85,9 +86,10 @@ impl AnswerKey {
             .map(|solution| solution.problem("meets no condition under idea"))
             .collect();
         let starter = self.starter(brief);
-        let having = self.without_idea.iter().chain([&starter]).filter(has_idea);
+        let with_idea = self.without_idea.iter().chain([&starter]).filter(has_idea);
         found.extend(
-            having.map(|specimen| specimen.problem("meets a condition under idea, but must not")),
+            with_idea
+                .map(|specimen| specimen.problem("meets a condition under idea, but must not")),
         );
         for idea in &self.idea {
             if !self
@@ -110,7 +112,7 @@ impl AnswerKey {
             latency_ms: best.latency_ms.min(other.latency_ms),
             availability: best.availability.max(other.availability),
         })?;
-        let what = if best.matches(&brief.terms().par).contains(&false) {
+        let reason = if best.matches(&brief.terms().par).contains(&false) {
             "the solutions do not reach par"
         } else if is_far_under_par(brief, best.cost) {
             "a solution costs far less than par"
@@ -118,10 +120,10 @@ impl AnswerKey {
             return None;
         };
         let message = format!(
-            "{what}; their best figures are {{ cost = {}, latency_ms = {}, availability = {} }}",
+            "{reason}; their best figures are {{ cost = {}, latency_ms = {}, availability = {} }}",
             best.cost, best.latency_ms, best.availability
         );
-        Some((self.par_place.clone(), message))
+        Some((self.par_span.clone(), message))
     }
 
     fn losers(&self, brief: &Brief) -> Vec<Specimen> {
@@ -135,12 +137,8 @@ impl AnswerKey {
             let summary = changes::summary(brief, &design);
             if !seen.contains(&summary) {
                 let name = format!("more of everything ({summary})");
-                let place = self.place.clone();
-                losers.push(Specimen {
-                    name,
-                    place,
-                    design,
-                });
+                let span = self.span.clone();
+                losers.push(Specimen { name, span, design });
                 seen.push(summary);
             }
         }
@@ -182,7 +180,7 @@ fn must_lose(specimen: &Specimen, report: &Report) -> Finding {
     must_run(specimen, report)?;
     if report.is_won() {
         Err((
-            specimen.place.clone(),
+            specimen.span.clone(),
             format!("this design wins, but must lose: {}", specimen.name),
         ))
     } else {
@@ -199,12 +197,13 @@ mod tests {
 
     use super::*;
 
-    /// A real brief of this size would take too long to lint here.
+    /// The report is made by hand, because a real brief of this size would take too long to lint
+    /// here.
     #[test]
     fn a_solution_that_takes_too_long_to_test_is_a_problem() {
         let specimen = Specimen {
             name: String::new(),
-            place: 0..0,
+            span: 0..0,
             design: faultline_design::EXAMPLES[0].design(),
         };
         let win = |events| Report {

@@ -1,4 +1,5 @@
-//! Looking for cheap tricks among random designs that a brief allows.
+//! Searches random designs that a brief allows for tricks: designs that win without its idea, or at
+//! far below the par cost.
 
 use std::collections::BTreeSet;
 
@@ -13,16 +14,16 @@ use super::proof::is_far_under_par;
 use super::{AnswerKey, changes};
 
 /// A brief may allow only a few designs, so the search ends after this many draws without a new one.
-const MAX_MISSES: usize = 200;
+const MAX_FRUITLESS_DRAWS: usize = 200;
 /// The most edits that are tried on the starter, and on one of the author's other designs.
-const EDITS: (u64, u64) = (24, 6);
+const MAX_EDITS: (u64, u64) = (24, 6);
 
 /// A design that wins although it should not.
 #[derive(Debug)]
 pub struct Trick {
     /// Why the win is suspect, and how the design differs from the starter.
     pub message: String,
-    /// The attempt.
+    /// The run that tests the design.
     pub run: Run,
 }
 
@@ -36,7 +37,7 @@ impl AnswerKey {
         let mut seen = BTreeSet::new();
         let mut misses = 0;
         seen.insert(changes::summary(&brief, brief.starter()));
-        while found.len() < count && misses < MAX_MISSES {
+        while found.len() < count && misses < MAX_FRUITLESS_DRAWS {
             let design = self.draw(&brief, &mut rng);
             misses += 1;
             if self
@@ -76,27 +77,29 @@ impl AnswerKey {
     fn draw(&self, brief: &Brief, rng: &mut Stream) -> Design {
         let lists: [&[_]; 4] = [&[], &self.solutions, &self.without_idea, &self.near_misses];
         let list = lists[rng.index(lists.len())];
-        let (mut design, most) = match pick(list, rng) {
-            Some(base) if is_allowed(brief, &base.design) => (base.design.clone(), EDITS.1),
-            _ => (brief.starter().clone(), EDITS.0),
+        let (mut design, max_edits) = match pick(list, rng) {
+            Some(base) if is_allowed(brief, &base.design) => (base.design.clone(), MAX_EDITS.1),
+            _ => (brief.starter().clone(), MAX_EDITS.0),
         };
-        for _ in 0..rng.range(1, most) {
-            if let Some(next) = edited(brief, &design, rng).filter(|next| is_allowed(brief, next)) {
+        for _ in 0..rng.range(1, max_edits) {
+            if let Some(next) =
+                with_random_edit(brief, &design, rng).filter(|next| is_allowed(brief, next))
+            {
                 design = next;
             }
         }
         // Some tricks take several settings at once, which a few edits would seldom hit together.
-        let share = [0.0, 0.5, 1.0][rng.index(3)];
+        let probability = [0.0, 0.5, 1.0][rng.index(3)];
         // Make two passes, because turning on a switch reveals further settings, such as an
         // autoscaler's.
         let mut tried = Vec::new();
         for _ in 0..2 {
-            let mut fresh = dials(brief, &design);
-            fresh.retain(|(item, spec, _)| !tried.contains(&(*item, spec.name)));
-            for dial in fresh {
-                tried.push((dial.0, dial.1.name));
-                if rng.chance(share) {
-                    design = turned(&design, &dial, rng)
+            let mut untried = adjustable_settings(brief, &design);
+            untried.retain(|(item, spec, _)| !tried.contains(&(*item, spec.name)));
+            for adjustable in untried {
+                tried.push((adjustable.0, adjustable.1.name));
+                if rng.chance(probability) {
+                    design = with_random_value(&design, &adjustable, rng)
                         .filter(|next| is_allowed(brief, next))
                         .unwrap_or(design);
                 }
@@ -106,12 +109,12 @@ impl AnswerKey {
     }
 }
 
-fn pick<'a, T>(all: &'a [T], rng: &mut Stream) -> Option<&'a T> {
-    all.get(rng.index(all.len()))
+fn pick<'a, T>(items: &'a [T], rng: &mut Stream) -> Option<&'a T> {
+    items.get(rng.index(items.len()))
 }
 
 /// The design after one random edit; none if that edit is not possible.
-fn edited(brief: &Brief, design: &Design, rng: &mut Stream) -> Option<Design> {
+fn with_random_edit(brief: &Brief, design: &Design, rng: &mut Stream) -> Option<Design> {
     let rules = brief.rules();
     let part = rng.index(design.parts.len());
     match rng.index(10) {
@@ -132,63 +135,74 @@ fn edited(brief: &Brief, design: &Design, rng: &mut Stream) -> Option<Design> {
             )
         }
         _ => {
-            let dials = dials(brief, design);
-            turned(design, pick(&dials, rng)?, rng)
+            let settings = adjustable_settings(brief, design);
+            with_random_value(design, pick(&settings, rng)?, rng)
         }
     }
 }
 
 /// A setting that the learner may change, with its range and its present value.
-type Dial = (Item, ParamSpec, Value);
+type Adjustable = (Item, ParamSpec, Value);
 
-fn dials(brief: &Brief, design: &Design) -> Vec<Dial> {
-    let mut dials = Vec::new();
+fn adjustable_settings(brief: &Brief, design: &Design) -> Vec<Adjustable> {
+    let mut settings = Vec::new();
     for item in design.items_and_site() {
         for setting in design.settings(item) {
             let allowed = brief.rules().allowed(design, item, setting.spec.name);
-            dials.extend(allowed.map(|spec| (item, spec, setting.value)));
+            settings.extend(allowed.map(|spec| (item, spec, setting.value)));
         }
     }
-    dials
+    settings
 }
 
-fn turned(design: &Design, (item, spec, now): &Dial, rng: &mut Stream) -> Option<Design> {
+fn with_random_value(
+    design: &Design,
+    (item, spec, current): &Adjustable,
+    rng: &mut Stream,
+) -> Option<Design> {
     design
-        .set(*item, spec.name, &value(spec.kind, *now, rng).to_string())
+        .set(
+            *item,
+            spec.name,
+            &random_value(spec.kind, *current, rng).to_string(),
+        )
         .ok()
 }
 
-fn value(kind: ParamKind, now: Value, rng: &mut Stream) -> Value {
-    match (kind, now) {
+fn random_value(kind: ParamKind, current: Value, rng: &mut Stream) -> Value {
+    match (kind, current) {
         (ParamKind::Choice { options, .. }, _) => {
             Value::Choice(options[rng.index(options.len())].0)
         }
         (ParamKind::Float { min, max, .. }, _) => {
             Value::Float(min + (max - min) * rng.range(0, 4) as f64 / 4.0)
         }
-        (ParamKind::Int { min, max, .. }, Value::Int(now)) => {
-            Value::Int(amount([min, now, max].map(i64::unsigned_abs), rng) as i64)
+        (ParamKind::Int { min, max, .. }, Value::Int(current)) => {
+            Value::Int(random_amount([min, current, max].map(i64::unsigned_abs), rng) as i64)
         }
-        (ParamKind::Span { min, max, .. }, Value::Span(now)) => {
-            let millis = amount([min, now, max].map(|span| span.as_nanos() / 1_000_000), rng);
+        (ParamKind::Span { min, max, .. }, Value::Span(current)) => {
+            let millis = random_amount(
+                [min, current, max].map(|span| span.as_nanos() / 1_000_000),
+                rng,
+            );
             Value::Span(Span::from_millis(millis).max(min))
         }
-        _ => Value::Bool(now == Value::Bool(false)),
+        _ => Value::Bool(current == Value::Bool(false)),
     }
 }
 
 /// A random value for a setting. It favours the ends of the range, values near the current one and
 /// other orders of magnitude, where tricks tend to lie.
-fn amount([min, now, max]: [u64; 3], rng: &mut Stream) -> u64 {
-    let drawn = match rng.index(6) {
+fn random_amount([min, current, max]: [u64; 3], rng: &mut Stream) -> u64 {
+    let candidate = match rng.index(6) {
         0 => min,
         1 => max,
-        2 | 3 => rng.range(now / 2, now + now / 2 + 1),
+        2 | 3 => rng.range(current / 2, current + current / 2 + 1),
         _ => {
             let halvings = (max / min.max(1)).max(1).ilog2();
             let top = max >> rng.range(0, halvings.into());
             rng.range(top / 2, top)
         }
     };
-    drawn.max(min).min(max)
+    candidate.max(min).min(max)
 }

@@ -12,10 +12,10 @@ use toml::Value;
 use super::faults::{event, threat};
 use super::file::{self, BySelector, text_of};
 use crate::goals::Problem;
-use crate::goals::reader::{MAX_LINE, Reader, plain, problem};
-use crate::goals::terms::Proposal;
+use crate::goals::reader::{MAX_LINE, Reader, checked_text, problem};
+use crate::goals::terms::TermsWithScripts;
 
-/// The characters that fit beneath the picture on a phone.
+/// The most characters in a coaching prompt, which must fit beneath the picture on a phone.
 const MAX_PROMPT: usize = 140;
 /// The prefix with which an author marks the first sentence of an entry of `lost` as its heading.
 const CREDIT_MARK: &str = "Closer:";
@@ -48,32 +48,36 @@ impl Reader<'_> {
         })
     }
 
-    pub fn designing(&self, entry: &file::Brief, start: &Run) -> Result<Proposal, Problem> {
+    pub fn design_terms(
+        &self,
+        entry: &file::Brief,
+        start: &Run,
+    ) -> Result<TermsWithScripts, Problem> {
         let mut seeds = Vec::new();
         for &seed in &entry.seeds {
             if seed != start.seed && !seeds.contains(&seed) {
                 seeds.push(seed);
             }
         }
-        self.count("seeds besides its run's own", seeds.len(), 1..=7)?;
-        self.count("scenarios", entry.scenarios.len(), 0..=4)?;
-        self.count("events", entry.events.len(), 0..=8)?;
-        self.count("faults", entry.faults.len(), 0..=4)?;
-        self.count("prompts under coach", entry.coach.len(), 0..=6)?;
+        self.require_count("seeds besides its run's own", seeds.len(), 1..=7)?;
+        self.require_count("scenarios", entry.scenarios.len(), 0..=4)?;
+        self.require_count("events", entry.events.len(), 0..=8)?;
+        self.require_count("faults", entry.faults.len(), 0..=4)?;
+        self.require_count("prompts under coach", entry.coach.len(), 0..=6)?;
         let terms = Terms {
-            traffic: plain(&entry.traffic, MAX_LINE)?,
+            traffic: checked_text(&entry.traffic, MAX_LINE)?,
             budget: entry.budget,
             promises: self.items(&entry.checklist, &VARIABLES)?,
             add: (entry.add.iter())
-                .map(|(kind, most)| (kind.get_ref().clone(), *most))
+                .map(|(kind, max)| (kind.get_ref().clone(), *max))
                 .collect(),
             remove: entry.remove.clone(),
-            change: each(in_order(&entry.change), change)?,
+            change: read_all(in_order(&entry.change), change)?,
             physics: presets(&entry.physics),
             seeds,
-            events: each(&entry.events, event)?,
-            scenarios: each(&entry.scenarios, scenario)?,
-            faults: each(&entry.faults, threat)?,
+            events: read_all(&entry.events, event)?,
+            scenarios: read_all(&entry.scenarios, scenario)?,
+            faults: read_all(&entry.faults, threat)?,
             two_faults: entry.two_faults,
             latency: self.optional(entry.score.latency_ms.as_ref(), &VARIABLES)?,
             availability: self.optional(entry.score.availability.as_ref(), &VARIABLES)?,
@@ -83,13 +87,13 @@ impl Reader<'_> {
                 .iter()
                 .map(|slug| slug.get_ref().clone())
                 .collect(),
-            coach: each(&entry.coach, prompt)?,
+            coach: read_all(&entry.coach, prompt)?,
             credits: (self.lost(&VARIABLES)?.iter())
                 .map(|(_, say)| credit(say))
                 .collect(),
         };
         let starter = design_in(start).map_err(|why| self.problem(why))?;
-        Ok(Proposal {
+        Ok(TermsWithScripts {
             terms: terms.encoded(),
             solution: script_of(&self.design(&entry.solution, &starter)?),
             // A brief's near misses are in its answer key.
@@ -98,7 +102,7 @@ impl Reader<'_> {
     }
 }
 
-fn each<E, T>(
+fn read_all<E, T>(
     entries: impl IntoIterator<Item = E>,
     read: impl Fn(E) -> Result<T, Problem>,
 ) -> Result<Vec<T>, Problem> {
@@ -108,16 +112,16 @@ fn each<E, T>(
 /// Each selector, setting and value as the file lists them, because later ones take precedence.
 fn in_order<T>(table: &BySelector<T>) -> Vec<(&Text, &Text, &T)> {
     let mut all = Vec::new();
-    for (of, settings) in table {
-        all.extend(settings.iter().map(|(name, value)| (of, name, value)));
+    for (selector, settings) in table {
+        all.extend(settings.iter().map(|(name, value)| (selector, name, value)));
     }
     all.sort_by_key(|(_, name, _)| name.span().start);
     all
 }
 
-fn change((of, setting, value): (&Text, &Text, &Value)) -> Result<Change, Problem> {
+fn change((selector, setting, value): (&Text, &Text, &Value)) -> Result<Change, Problem> {
     let range = match value.as_array().map(Vec::as_slice) {
-        Some([least, most]) => text_of(least).zip(text_of(most)),
+        Some([min, max]) => text_of(min).zip(text_of(max)),
         _ => None,
     };
     if range.is_none() && value.as_str() != Some("any") {
@@ -127,32 +131,33 @@ fn change((of, setting, value): (&Text, &Text, &Value)) -> Result<Change, Proble
         ));
     }
     Ok(Change {
-        of: of.get_ref().clone(),
+        of: selector.get_ref().clone(),
         setting: setting.get_ref().clone(),
         range,
     })
 }
 
 fn presets(table: &BySelector<Scalar>) -> Vec<Preset> {
-    let preset = |(of, setting, value): (&Text, &Text, &Scalar)| Preset {
-        of: of.get_ref().clone(),
+    let preset = |(selector, setting, value): (&Text, &Text, &Scalar)| Preset {
+        of: selector.get_ref().clone(),
         setting: setting.get_ref().clone(),
         value: value.0.clone(),
     };
     in_order(table).into_iter().map(preset).collect()
 }
 
-/// Splits an entry of `lost` that gives credit, before any values are filled in.
+/// If an entry of `lost` begins with [`CREDIT_MARK`], splits it into a heading and advice, before
+/// any values are filled in.
 fn credit(say: &[Expr]) -> Option<Credit> {
-    fn words(part: &Expr) -> Option<&str> {
+    fn text(part: &Expr) -> Option<&str> {
         match part {
-            Expr::Literal(expr::Value::Text(words)) => Some(words),
+            Expr::Literal(expr::Value::Text(text)) => Some(text),
             _ => None,
         }
     }
-    words(say.first()?).filter(|words| words.starts_with(CREDIT_MARK))?;
+    text(say.first()?).filter(|text| text.starts_with(CREDIT_MARK))?;
     say.iter().enumerate().find_map(|(index, part)| {
-        let (end, rest) = words(part)?.split_once(". ")?;
+        let (end, rest) = text(part)?.split_once(". ")?;
         let mut heading = say[..=index].to_vec();
         let mut advice = say[index..].to_vec();
         heading[index] = Expr::text(&format!("{end}."));
@@ -163,9 +168,9 @@ fn credit(say: &[Expr]) -> Option<Credit> {
 
 fn scenario(entry: &file::Scenario) -> Result<Scenario, Problem> {
     Ok(Scenario {
-        name: plain(&entry.name, MAX_LINE)?,
+        name: checked_text(&entry.name, MAX_LINE)?,
         set: presets(&entry.set),
-        events: each(&entry.events, event)?,
+        events: read_all(&entry.events, event)?,
     })
 }
 
@@ -203,7 +208,7 @@ fn prompt(entry: &file::Prompt) -> Result<Prompt, Problem> {
         }
     };
     Ok(Prompt {
-        say: plain(&entry.say, MAX_PROMPT)?,
+        say: checked_text(&entry.say, MAX_PROMPT)?,
         action,
     })
 }

@@ -1,5 +1,5 @@
-//! Proving an incident by playing it: the alert fires, nothing names the cause too soon, and the
-//! remedy brings a recovery.
+//! Checks an incident by playing it: the alert must fire, no text may name the cause too soon, and
+//! the remedy must bring a recovery.
 
 use faultline_attempts::Headless;
 use faultline_curriculum::words::{has_phrase, stems};
@@ -11,12 +11,12 @@ use faultline_run::{Engine, TimedCommand};
 use faultline_session::Session;
 
 use super::file::File;
-use super::reader::{self, general};
+use super::reader::{self, general_problem};
 use super::values::Audit;
 use crate::goals::reader::problem;
 use crate::goals::{Problem, goals_of};
 
-/// More cards than this leave no room for the charts.
+/// The most action cards on offer at once. More would leave no room for the charts.
 const MAX_CARDS: usize = 8;
 
 pub fn prove(
@@ -45,22 +45,22 @@ pub fn prove(
     // A goal that cannot be played has been reported as such.
     let open = |goal: &Goal| Headless::open(course, goal, &goal.start, engine);
     if let Ok(attempt) = open(diagnosis) {
-        proof.evidence(&attempt);
+        proof.check_diagnosis(&attempt);
     }
     if let Ok(mut attempt) = open(response) {
         let mut audit = Audit::new(&file, &incident);
         audit.watch(attempt.session());
-        proof.remedy(&mut attempt, response);
+        proof.check_remedy(&mut attempt, response);
         audit.watch(attempt.session());
-        if let Some(session) = every_action(course, &incident, response, engine) {
+        if let Some(session) = run_with_every_action(course, &incident, response, engine) {
             audit.watch(&session);
         }
         proof.problems.extend(audit.problems());
     }
-    proof.continuity(diagnosis, response);
+    proof.check_continuity(diagnosis, response);
     for act in [response, redesign] {
         if act.start.commands != diagnosis.start.commands {
-            proof.problems.push(general(format!("the goal {:?} must replay the same trigger, but its timeline differs from the diagnosis's", act.id)));
+            proof.problems.push(general_problem(format!("the goal {:?} must replay the same trigger, but its timeline differs from the diagnosis's", act.id)));
         }
     }
     for (span, message) in proof.problems {
@@ -70,7 +70,7 @@ pub fn prove(
 
 /// A run that takes every action in turn, which costs one recording rather than one for each. It
 /// ignores the cards' conditions, so a program that fails on it is not at fault.
-fn every_action(
+fn run_with_every_action(
     course: &Course,
     incident: &Incident,
     response: &Goal,
@@ -97,11 +97,12 @@ struct Proof<'a> {
 }
 
 impl Proof<'_> {
-    /// The learner must respond to the very outage that they have diagnosed.
-    fn continuity(&mut self, diagnosis: &Goal, response: &Goal) {
+    /// Checks that the response goal continues the run of the diagnosis goal, so that the learner
+    /// responds to the outage that they diagnosed.
+    fn check_continuity(&mut self, diagnosis: &Goal, response: &Goal) {
         let mut refuse = |why: &str| {
             let message = format!("in lesson.toml, the step {:?} {why}", response.id);
-            self.problems.push(general(message));
+            self.problems.push(general_problem(message));
         };
         let begins = response.begins();
         let takeover = diagnosis.begins();
@@ -118,7 +119,7 @@ impl Proof<'_> {
         }
     }
 
-    fn evidence(&mut self, attempt: &Headless) {
+    fn check_diagnosis(&mut self, attempt: &Headless) {
         let session = attempt.session();
         let takeover = self.incident.takeover;
         let shift = self.incident.observe(session);
@@ -135,10 +136,11 @@ impl Proof<'_> {
                 ));
             }
         }
-        for (place, text) in self.early_texts(&shift) {
+        for (location, text) in self.early_texts(&shift) {
             for word in &self.file.spoilers {
                 if has_phrase(&stems(&text), &stems(word.get_ref())) {
-                    let message = format!("{:?} gives the cause away in {place}", word.get_ref());
+                    let message =
+                        format!("{:?} gives the cause away in {location}", word.get_ref());
                     self.problems.push(problem(word, message));
                 }
             }
@@ -151,7 +153,8 @@ impl Proof<'_> {
             lesson, incident, ..
         } = self;
         let mut texts = Vec::new();
-        let mut add = |place: &str, text: &str| texts.push((place.to_owned(), text.to_owned()));
+        let mut add =
+            |location: &str, text: &str| texts.push((location.to_owned(), text.to_owned()));
         add("the folder's name", &lesson.slug);
         add("the title", &lesson.title);
         add("the subtitle", &lesson.subtitle);
@@ -180,7 +183,7 @@ impl Proof<'_> {
         texts
     }
 
-    fn remedy(&mut self, attempt: &mut Headless, response: &Goal) {
+    fn check_remedy(&mut self, attempt: &mut Headless, response: &Goal) {
         let idle = self.incident.observe(attempt.session());
         let mut cards = 0;
         let played = attempt.finish(&response.solution, &mut |now| {
@@ -190,12 +193,12 @@ impl Proof<'_> {
             return;
         }
         if cards > MAX_CARDS {
-            self.problems.push(general(format!(
+            self.problems.push(general_problem(format!(
                 "{cards} actions are on offer at once; at most {MAX_CARDS} fit"
             )));
         }
         let remedied = self.incident.observe(attempt.session());
-        self.problems.extend(remedied.flaw().map(general));
+        self.problems.extend(remedied.flaw().map(general_problem));
         let message = match (remedied.score().recovery, idle.score().recovery) {
             (None, _) => "the service is not healthy at the end of the solution",
             (Some(with), Some(without)) if without <= with => {

@@ -17,28 +17,31 @@ use faultline_view::Tone;
 use super::file::{self, File};
 use super::link_to;
 use crate::goals::Problem;
-use crate::goals::reader::{MAX_LINE, definitions, plain, problem, time};
+use crate::goals::reader::{MAX_LINE, checked_text, definitions, problem, time};
 
-/// Characters of a label, of a title and of a few sentences.
+/// The most characters in a label, in a title and in a note of a few sentences.
 const MAX_LABEL: usize = 24;
 const MAX_TITLE: usize = 60;
 const MAX_NOTE: usize = 300;
-/// The palette's series, named as in a protocol.
+/// The names of the palette's series colours, as a Python protocol also spells them.
 const COLOURS: [&str; 7] = ["blue", "green", "orange", "purple", "sky", "olive", "grey"];
 
 /// A problem of the incident as a whole.
-pub fn general(message: impl ToString) -> Problem {
+pub fn general_problem(message: impl ToString) -> Problem {
     (0..0, message.to_string())
 }
 
-/// The diagnosis, the response and the redesign.
+/// An incident's three acts, which are the goals of its steps: the diagnosis, the response and the
+/// redesign.
 pub fn acts(goals: &[Goal]) -> Result<[&Goal; 3], Problem> {
     let acts: Vec<_> = goals.iter().filter(|goal| !goal.is_challenge()).collect();
     <[&Goal; 3]>::try_from(acts)
         .ok()
         .filter(|acts| acts.map(Goal::kind) == [Kind::Diagnose, Kind::Break, Kind::Tune])
         .ok_or_else(|| {
-            general("an incident's steps need three goals, in this order: diagnose, break and tune")
+            general_problem(
+                "an incident's steps need three goals, in this order: diagnose, break and tune",
+            )
         })
 }
 
@@ -50,10 +53,12 @@ pub fn read(
 ) -> Result<Incident, Problem> {
     let [diagnosis, response, _] = acts(goals)?;
     if lesson.steps.iter().any(|step| step.by_code) {
-        return Err(general("an incident cannot have a programming step"));
+        return Err(general_problem(
+            "an incident cannot have a programming step",
+        ));
     }
     let system = faultline_systems::find(&lesson.opening.system)
-        .ok_or_else(|| general("its system is unknown"))?;
+        .ok_or_else(|| general_problem("its system is unknown"))?;
     let reader = Reader { file, system };
     let file::Clock { starts, scale } = &file.clock;
     Ok(Incident {
@@ -62,24 +67,24 @@ pub fn read(
         takeover: diagnosis.begins(),
         clock: Clock::new(starts.get_ref(), scale.unwrap_or(1))
             .map_err(|why| problem(starts, why))?,
-        alert: plain(&file.alert.title, MAX_TITLE)?,
+        alert: checked_text(&file.alert.title, MAX_TITLE)?,
         every: interval(file.every.as_ref(), lesson)?,
         fires: reader.expression(&file.alert.when)?,
         status: reader.template(&file.alert.says, &[])?,
         failed: reader.expression(&file.score.failed)?,
         lost: reader.expression(&file.score.lost)?,
         healthy: reader.expression(&file.score.healthy)?,
-        charts: each(0..0, "charts", &file.charts, 1..=6, |chart| {
+        charts: read_list(0..0, "charts", &file.charts, 1..=6, |chart| {
             reader.chart(chart)
         })?,
-        events: each(0..0, "events", &file.events, 0..=20, |event| {
+        events: read_list(0..0, "events", &file.events, 0..=20, |event| {
             reader.event(event)
         })?,
-        nodes: each(0..0, "entries under nodes", &file.nodes, 0..=20, |nodes| {
+        nodes: read_list(0..0, "entries under nodes", &file.nodes, 0..=20, |nodes| {
             reader.runbook(nodes)
         })?,
         actions: actions(response).map_err(|why| {
-            general(format!(
+            general_problem(format!(
                 "in the goal {:?} of goals.toml, {why}",
                 response.id
             ))
@@ -89,21 +94,18 @@ pub fn read(
 }
 
 /// Reads a list of limited length.
-fn each<A, B>(
-    place: Range<usize>,
-    what: &str,
+fn read_list<A, B>(
+    span: Range<usize>,
+    noun: &str,
     entries: &[A],
     allowed: RangeInclusive<usize>,
     read: impl Fn(&A) -> Result<B, Problem>,
 ) -> Result<Vec<B>, Problem> {
     if !allowed.contains(&entries.len()) {
-        let (least, most) = allowed.into_inner();
+        let (min, max) = allowed.into_inner();
         return Err((
-            place,
-            format!(
-                "there must be {least} to {most} {what}, not {}",
-                entries.len()
-            ),
+            span,
+            format!("there must be {min} to {max} {noun}, not {}", entries.len()),
         ));
     }
     entries.iter().map(read).collect()
@@ -162,7 +164,7 @@ fn post_mortem(files: &Files, entry: &file::PostMortem) -> Result<PostMortem, Pr
         invented,
         ..
     } = entry;
-    let url = plain(&source.url, MAX_NOTE)?;
+    let url = checked_text(&source.url, MAX_NOTE)?;
     if url
         .strip_prefix("https://")
         .is_none_or(|rest| rest.is_empty() || rest.contains(' '))
@@ -172,25 +174,25 @@ fn post_mortem(files: &Files, entry: &file::PostMortem) -> Result<PostMortem, Pr
             "the source must be an https:// address",
         ));
     }
-    let note = |text: &Text| plain(text, MAX_NOTE);
+    let note = |text: &Text| checked_text(text, MAX_NOTE);
     Ok(PostMortem {
-        modelled_on: plain(&entry.modelled_on, MAX_LINE)?,
-        source: Link::new(url, plain(&source.title, MAX_LINE)?),
-        timeline: each(
+        modelled_on: checked_text(&entry.modelled_on, MAX_LINE)?,
+        source: Link::new(url, checked_text(&source.title, MAX_LINE)?),
+        timeline: read_list(
             timeline.span(),
             "entries",
             timeline.get_ref(),
             2..=10,
-            |moment| Ok((plain(&moment.at, MAX_LABEL)?, note(&moment.says)?)),
+            |moment| Ok((checked_text(&moment.at, MAX_LABEL)?, note(&moment.says)?)),
         )?,
-        simplified: each(
+        simplified: read_list(
             simplified.span(),
             "simplifications",
             simplified.get_ref(),
             1..=6,
             note,
         )?,
-        invented: each(
+        invented: read_list(
             invented.last().map_or(0..0, Text::span),
             "inventions",
             invented,
@@ -231,12 +233,12 @@ impl Reader<'_> {
 
     fn template(&self, text: &Text, variables: &[&str]) -> Result<Template, Problem> {
         Translator::new(self.system, definitions(&self.file.r#let), variables)
-            .template(&plain(text, MAX_NOTE)?)
+            .template(&checked_text(text, MAX_NOTE)?)
             .map_err(|why| problem(text, why))
     }
 
     fn chart(&self, entry: &file::Chart) -> Result<Panel, Problem> {
-        let label = |text: &Text| plain(text, MAX_LABEL);
+        let label = |text: &Text| checked_text(text, MAX_LABEL);
         let series = |line: &file::Line| {
             Ok(Series {
                 label: label(&line.label)?,
@@ -251,9 +253,9 @@ impl Reader<'_> {
             .filter(|unit| !unit.get_ref().is_empty());
         Ok(Panel {
             tab: entry.tab.as_ref().map(label).transpose()?,
-            title: plain(&entry.title, MAX_TITLE)?,
+            title: checked_text(&entry.title, MAX_TITLE)?,
             unit: unit.map_or(Ok(String::new()), label)?,
-            series: each(entry.title.span(), "lines", &entry.lines, 1..=5, series)?,
+            series: read_list(entry.title.span(), "lines", &entry.lines, 1..=5, series)?,
         })
     }
 
@@ -265,7 +267,7 @@ impl Reader<'_> {
             is_secret: entry.secret,
             shade: match &entry.shade {
                 Some(shade) => Some((
-                    plain(&shade.label, MAX_LABEL)?,
+                    checked_text(&shade.label, MAX_LABEL)?,
                     self.expression(&shade.until)?,
                 )),
                 None => None,
@@ -285,15 +287,15 @@ impl Reader<'_> {
             labels: entry
                 .labels
                 .iter()
-                .map(|label| plain(label, MAX_LABEL))
+                .map(|label| checked_text(label, MAX_LABEL))
                 .collect::<Result<_, _>>()?,
             names: entry
                 .names
                 .iter()
                 .map(|name| name.get_ref().clone())
                 .collect(),
-            about: plain(&entry.about, MAX_NOTE)?,
-            facts: each(entry.about.span(), "facts", &entry.facts, 0..=5, |fact| {
+            about: checked_text(&entry.about, MAX_NOTE)?,
+            facts: read_list(entry.about.span(), "facts", &entry.facts, 0..=5, |fact| {
                 self.template(fact, &["target"])
             })?,
         })

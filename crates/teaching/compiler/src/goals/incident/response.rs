@@ -21,15 +21,15 @@ pub fn adapt(mut goal: Goal, system: &SystemInfo) -> Result<Goal, String> {
         .iter()
         .filter_map(|rule| Some(rule.button()?.0.to_owned()))
         .collect();
-    let respell = |line: &String| {
+    let as_card_command = |line: &String| {
         if goal.run_of(slice::from_ref(line)).is_some() {
             return Ok(line.clone());
         }
         let lab = (system.start)(&Values::defaults(system.params), goal.start.seed);
-        let meant = lab.normal_form(line);
+        let normalised = lab.normal_form(line);
         let card = cards
             .iter()
-            .find(|card| meant.is_ok() && lab.normal_form(card) == meant);
+            .find(|card| normalised.is_ok() && lab.normal_form(card) == normalised);
         card.cloned().ok_or_else(|| {
             let allowed = listed(cards.iter().map(String::as_str));
             format!("the solution's {line:?} is not the command of a card; allowed: {allowed}")
@@ -38,7 +38,7 @@ pub fn adapt(mut goal: Goal, system: &SystemInfo) -> Result<Goal, String> {
     goal.solution = goal
         .solution
         .iter()
-        .map(respell)
+        .map(as_card_command)
         .collect::<Result<_, _>>()?;
     Ok(goal)
 }

@@ -17,29 +17,29 @@ use crate::goals::reader::problem;
 pub struct Audit<'a> {
     file: &'a File,
     incident: &'a Incident,
-    blanks: Vec<Blank<'a>>,
+    unresolved: Vec<Unresolved<'a>>,
     problems: Vec<Problem>,
 }
 
 /// An expression or text that has not yet had a value in any run.
-struct Blank<'a> {
-    place: &'a Text,
+struct Unresolved<'a> {
+    source: &'a Text,
     name: String,
-    wanted: Wanted<'a>,
-    /// The nodes that `target` can stand for, of which one is enough.
+    expected: Expected<'a>,
+    /// The nodes that `target` can stand for. A value for any one of them is enough.
     targets: &'a [String],
 }
 
-enum Wanted<'a> {
+enum Expected<'a> {
     Number(&'a Expr),
     Text(&'a [Expr]),
 }
 
-impl Blank<'_> {
-    fn is_filled(&self, scope: &Scope) -> bool {
-        let has_value = |scope: &Scope| match self.wanted {
-            Wanted::Number(expr) => scope.value(expr).number().is_some(),
-            Wanted::Text(parts) => scope.try_fill(parts).is_some(),
+impl Unresolved<'_> {
+    fn has_value_in(&self, scope: &Scope) -> bool {
+        let has_value = |scope: &Scope| match self.expected {
+            Expected::Number(expr) => scope.value(expr).number().is_some(),
+            Expected::Text(parts) => scope.try_fill(parts).is_some(),
         };
         match self.targets {
             [] => has_value(scope),
@@ -55,68 +55,80 @@ impl<'a> Audit<'a> {
         let mut audit = Self {
             file,
             incident,
-            blanks: Vec::new(),
+            unresolved: Vec::new(),
             problems: Vec::new(),
         };
-        audit.total(&file.score.failed, "score.failed", &incident.failed);
-        audit.total(&file.score.lost, "score.lost", &incident.lost);
-        audit.parts(&file.score.healthy, &incident.healthy, &[]);
-        audit.parts(&file.alert.when, &incident.fires, &[]);
-        audit.text(&file.alert.says, "alert.says", &incident.status, &[]);
+        audit.check_total(&file.score.failed, "score.failed", &incident.failed);
+        audit.check_total(&file.score.lost, "score.lost", &incident.lost);
+        audit.check_calls(&file.score.healthy, &incident.healthy, &[]);
+        audit.check_calls(&file.alert.when, &incident.fires, &[]);
+        audit.check_text(&file.alert.says, "alert.says", &incident.status, &[]);
         for (entry, chart) in file.charts.iter().zip(&incident.charts) {
             for (line, series) in entry.lines.iter().zip(&chart.series) {
-                audit.parts(&line.value, &series.value, &[]);
+                audit.check_calls(&line.value, &series.value, &[]);
             }
         }
         for (entry, event) in file.events.iter().zip(&incident.events) {
-            audit.parts(&entry.when, &event.when, &[]);
+            audit.check_calls(&entry.when, &event.when, &[]);
             for part in &event.says {
-                audit.parts(&entry.says, part, &[]);
+                audit.check_calls(&entry.says, part, &[]);
             }
             if let (Some(shade), Some((_, until))) = (&entry.shade, &event.shade) {
-                audit.parts(&shade.until, until, &[]);
+                audit.check_calls(&shade.until, until, &[]);
             }
         }
         for (entry, runbook) in file.nodes.iter().zip(&incident.nodes) {
-            for (place, fact) in entry.facts.iter().zip(&runbook.facts) {
-                audit.text(place, "this fact", fact, &runbook.names);
+            for (source, fact) in entry.facts.iter().zip(&runbook.facts) {
+                audit.check_text(source, "this fact", fact, &runbook.names);
             }
         }
         audit
     }
 
-    fn expect(&mut self, place: &'a Text, name: &str, wanted: Wanted<'a>, targets: &'a [String]) {
-        self.blanks.push(Blank {
-            place,
+    fn expect(
+        &mut self,
+        source: &'a Text,
+        name: &str,
+        expected: Expected<'a>,
+        targets: &'a [String],
+    ) {
+        self.unresolved.push(Unresolved {
+            source,
             name: name.to_owned(),
-            wanted,
+            expected,
             targets,
         });
     }
 
-    fn total(&mut self, place: &'a Text, name: &str, expr: &'a Expr) {
+    fn check_total(&mut self, source: &'a Text, name: &str, expr: &'a Expr) {
         if is_condition(expr) {
-            self.report(place, format!("{name} must be a count, not a condition"));
+            self.report(source, format!("{name} must be a count, not a condition"));
         }
-        self.parts(place, expr, &[]);
-        self.expect(place, name, Wanted::Number(expr), &[]);
+        self.check_calls(source, expr, &[]);
+        self.expect(source, name, Expected::Number(expr), &[]);
     }
 
-    fn text(&mut self, place: &'a Text, name: &str, parts: &'a [Expr], targets: &'a [String]) {
+    fn check_text(
+        &mut self,
+        source: &'a Text,
+        name: &str,
+        parts: &'a [Expr],
+        targets: &'a [String],
+    ) {
         for part in parts {
-            self.parts(place, part, targets);
+            self.check_calls(source, part, targets);
         }
-        self.expect(place, name, Wanted::Text(parts), targets);
+        self.expect(source, name, Expected::Text(parts), targets);
     }
 
     /// Checks each call that reads a node separately, since a comparison has a value even if its
     /// operand has none.
-    fn parts(&mut self, place: &'a Text, expr: &'a Expr, targets: &'a [String]) {
+    fn check_calls(&mut self, source: &'a Text, expr: &'a Expr, targets: &'a [String]) {
         let Expr::Call(function, arguments) = expr else {
             return;
         };
         for argument in arguments {
-            self.parts(place, argument, targets);
+            self.check_calls(source, argument, targets);
         }
         let name = match (function, &arguments[..]) {
             (Function::State, _) => "state",
@@ -132,28 +144,28 @@ impl<'a> Audit<'a> {
                     Expr::Call(Function::Status, _),
                     other @ Expr::Call(Function::List, _),
                 ],
-            ) => return self.status(place, other),
+            ) => return self.check_status(source, other),
             _ => return,
         };
-        let arguments: Vec<_> = arguments.iter().map(spelled).collect();
+        let arguments: Vec<_> = arguments.iter().map(format_argument).collect();
         let call = format!("{name}({})", arguments.join(", "));
         self.expect(
-            place,
+            source,
             &call,
-            Wanted::Text(std::slice::from_ref(expr)),
+            Expected::Text(std::slice::from_ref(expr)),
             targets,
         );
     }
 
     /// Checks what a node's status is compared with.
-    fn status(&mut self, place: &Text, expr: &Expr) {
+    fn check_status(&mut self, source: &Text, expr: &Expr) {
         match expr {
-            Expr::Call(Function::List, items) => {
-                items.iter().for_each(|item| self.status(place, item))
-            }
+            Expr::Call(Function::List, items) => items
+                .iter()
+                .for_each(|item| self.check_status(source, item)),
             Expr::Literal(Value::Text(word)) if !matches!(&**word, "up" | "paused" | "down") => {
                 self.report(
-                    place,
+                    source,
                     format!("a status is up, paused or down, never {word:?}"),
                 );
             }
@@ -161,10 +173,10 @@ impl<'a> Audit<'a> {
         }
     }
 
-    /// Keeps the first problem of each place, which is the most precise.
-    fn report(&mut self, place: &Text, message: String) {
-        if self.problems.iter().all(|(span, _)| *span != place.span()) {
-            self.problems.push(problem(place, message));
+    /// Records a problem, unless its source text already has one. The first is the most precise.
+    fn report(&mut self, source: &Text, message: String) {
+        if self.problems.iter().all(|(span, _)| *span != source.span()) {
+            self.problems.push(problem(source, message));
         }
     }
 
@@ -179,35 +191,36 @@ impl<'a> Audit<'a> {
         let mut moves = session.edits().commands;
         moves.retain(|command| command.at >= self.incident.takeover.as_nanos());
         let memory = Memory::from_zero(&lab);
-        let mut before = 0.0;
+        let mut previous = 0.0;
         for at in successors(Some(Time::ZERO), |at| {
             (*at < end).then(|| end.min(*at + every))
         }) {
             lab.seek(at, u64::MAX);
             let scope = memory.scope(&lab, &moves);
-            self.blanks.retain(|blank| !blank.is_filled(&scope));
+            self.unresolved
+                .retain(|unresolved| !unresolved.has_value_in(&scope));
             let failed = scope
                 .value(&self.incident.failed)
                 .number()
-                .map_or(before, f64::round);
-            if failed < before {
+                .map_or(previous, f64::round);
+            if failed < previous {
                 let after = scope
                     .moves
                     .last()
                     .map(|command| format!(", after {:?}", command.text))
                     .unwrap_or_default();
                 let message = format!(
-                    "score.failed falls from {before} to {failed} at {at}{after}; it must be a running total, kept on disk if its node can crash"
+                    "score.failed falls from {previous} to {failed} at {at}{after}; it must be a running total, kept on disk if its node can crash"
                 );
                 self.report(&self.file.score.failed, message);
             }
-            before = failed;
+            previous = failed;
         }
     }
 
     pub fn problems(mut self) -> Vec<Problem> {
-        for Blank { place, name, .. } in std::mem::take(&mut self.blanks) {
-            self.report(place, format!("{name} never has a value"));
+        for Unresolved { source, name, .. } in std::mem::take(&mut self.unresolved) {
+            self.report(source, format!("{name} never has a value"));
         }
         self.problems
     }
@@ -221,7 +234,7 @@ fn is_condition(expr: &Expr) -> bool {
     }
 }
 
-fn spelled(argument: &Expr) -> String {
+fn format_argument(argument: &Expr) -> String {
     match argument {
         Expr::Literal(value) => format!("'{}'", value.name()),
         Expr::Variable(name) => name.clone(),

@@ -7,7 +7,7 @@ use crate::support::assert_near;
 use crate::support::page::Page;
 
 /// A full bar stands for this many fair shares, or for all requests if that is less.
-const FAIR_SHARES: f32 = 3.0;
+const FAIR_SHARES_PER_FULL_BAR: f32 = 3.0;
 
 /// Returns the percentage that each server's bar shows. Checks that it matches the simulator's, and
 /// is written beside the bar and in the text alternative.
@@ -17,7 +17,7 @@ async fn shares(page: &Page, pane: usize) -> Vec<f32> {
     let mut tracks = picture.filled(Tone::Hair).rects();
     // The heading may start to the left of its column, which is the last.
     tracks.retain(|track| track.right() > heading.x);
-    let full = 100.0 * (FAIR_SHARES / tracks.len() as f32).min(1.0);
+    let full = 100.0 * (FAIR_SHARES_PER_FULL_BAR / tracks.len() as f32).min(1.0);
 
     let mut shares = Vec::new();
     for (index, track) in (0..).zip(&tracks) {
@@ -33,14 +33,14 @@ async fn shares(page: &Page, pane: usize) -> Vec<f32> {
 
         // The figures are rounded up or down, so that they add up to 100.
         let is_above_bar = |percent: &f32| {
-            let places = picture.labels(&format!("{percent}%"));
-            places
+            let positions = picture.labels(&format!("{percent}%"));
+            positions
                 .iter()
                 .any(|at| at.distance(track.at(0.0, 0.0)) < 40.0)
         };
-        let written = [share.floor(), share.ceil()].into_iter().find(is_above_bar);
-        let written = written.unwrap_or_else(|| panic!("no figure for a bar of {share}%"));
-        picture.assert_says(&format!("gets {written}% of the traffic"));
+        let displayed = [share.floor(), share.ceil()].into_iter().find(is_above_bar);
+        let displayed = displayed.unwrap_or_else(|| panic!("no figure for a bar of {share}%"));
+        picture.assert_says(&format!("gets {displayed}% of the traffic"));
         shares.push(share);
     }
     shares
@@ -51,9 +51,9 @@ async fn round_robin_gives_a_slow_server_its_third_but_least_connections_spares_
     let mut page = Page::step("03-balancing", "least").await;
     page.seek(10_000).await;
 
-    let in_turn = shares(&page, 0).await;
-    assert_eq!(in_turn.len(), 3);
-    for share in in_turn {
+    let round_robin = shares(&page, 0).await;
+    assert_eq!(round_robin.len(), 3);
+    for share in round_robin {
         assert_near("a share under round robin", share, 100.0 / 3.0, 1.0);
     }
 

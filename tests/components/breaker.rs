@@ -13,20 +13,28 @@ const RESET_TIMEOUT_MS: u64 = 5_000;
 
 /// Goes to the first moment at which the simulator's breaker is in a state, and checks that the box
 /// of that state is lit, and no other.
-async fn go_to(page: &mut Page, state: &str) -> Picture {
-    let wanted = MetricValue::Text(state.to_lowercase().into());
+async fn seek_to_state(page: &mut Page, state: &str) -> Picture {
+    let expected = MetricValue::Text(state.to_lowercase().into());
     let mut moments = (page.now()..page.now() + 20_000).step_by(50).skip(1);
-    let moment = moments.find(|at| page.at(*at, |page| page.metric(0, "state") == wanted));
+    let moment = moments.find(|at| page.at(*at, |page| page.metric(0, "state") == expected));
     page.seek(moment.unwrap_or_else(|| panic!("the breaker is never {state}")))
         .await;
 
     let picture = page.cluster(0).await;
-    let [lit] = picture.filled(Tone::Mark).rects()[..] else {
+    let [highlight] = picture.filled(Tone::Mark).rects()[..] else {
         panic!("exactly one state should be lit");
     };
-    assert!(picture.shows(Tone::Mark, lit.at(0.1, 0.2)));
-    let is_lit = |name: &&str| picture.labels(name).iter().any(|at| is_within(*at, lit));
-    assert_eq!(Vec::from_iter(STATES.into_iter().filter(is_lit)), [state]);
+    assert!(picture.shows(Tone::Mark, highlight.at(0.1, 0.2)));
+    let is_highlighted = |name: &&str| {
+        picture
+            .labels(name)
+            .iter()
+            .any(|at| is_within(*at, highlight))
+    };
+    assert_eq!(
+        Vec::from_iter(STATES.into_iter().filter(is_highlighted)),
+        [state]
+    );
     picture
 }
 
@@ -45,12 +53,12 @@ fn assert_failures(picture: &Picture, count: usize) {
 async fn the_lit_state_follows_the_breaker_through_an_outage() {
     let mut page = Page::playground("breaker", &[("latency", "200ms")]).await;
     page.seek(1_500).await;
-    let closed = go_to(&mut page, "Closed").await;
+    let closed = seek_to_state(&mut page, "Closed").await;
     closed.assert_says("The breaker is closed, so requests pass.");
     assert_failures(&closed, 0);
 
     page.press("Fail the server", "fail").await;
-    let open = go_to(&mut page, "Open").await;
+    let open = seek_to_state(&mut page, "Open").await;
     open.assert_says("Failures reached the threshold, so the breaker opened.");
     assert_failures(&open, 3);
 
@@ -59,14 +67,14 @@ async fn the_lit_state_follows_the_breaker_through_an_outage() {
     assert_eq!(dials.len(), 1);
     assert_near("the countdown", dials[0].turns, 0.5, 0.02);
 
-    let probing = go_to(&mut page, "Half-open").await;
+    let probing = seek_to_state(&mut page, "Half-open").await;
     probing.assert_says("The breaker is half-open: a probe tests the server.");
-    let reopened = go_to(&mut page, "Open").await;
+    let reopened = seek_to_state(&mut page, "Open").await;
     reopened.assert_says("The probe failed, so the breaker opened again.");
 
     page.press("Recover", "recover").await;
-    go_to(&mut page, "Half-open").await;
-    let recovered = go_to(&mut page, "Closed").await;
+    seek_to_state(&mut page, "Half-open").await;
+    let recovered = seek_to_state(&mut page, "Closed").await;
     recovered.assert_says("The probe succeeded, so the breaker closed again.");
     assert_failures(&recovered, 0);
 }

@@ -38,7 +38,7 @@ async fn assert_leaders(page: &Page, pane: usize, leaders: &[usize], verdict: &s
     assert_eq!(picture.labels(verdict).len(), 1, "the banner");
 }
 
-fn leads(node: usize) -> String {
+fn leader_verdict(node: usize) -> String {
     format!("Node {node} is the leader: it has the highest live ID")
 }
 
@@ -46,20 +46,20 @@ fn leads(node: usize) -> String {
 async fn the_star_moves_to_the_highest_live_node_and_back() {
     let mut page = Page::playground("bully", &[]).await;
     page.seek(2_000).await;
-    assert_leaders(&page, 0, &[3], &leads(3)).await;
+    assert_leaders(&page, 0, &[3], &leader_verdict(3)).await;
 
     page.crash("3").await;
     page.seek(2_100).await;
     assert_leaders(&page, 0, &[], "No leader: nobody has noticed yet").await;
     page.seek(10_000).await;
-    assert_leaders(&page, 0, &[2], &leads(2)).await;
+    assert_leaders(&page, 0, &[2], &leader_verdict(2)).await;
 
     page.restart("3").await;
     page.seek(12_000).await;
-    assert_leaders(&page, 0, &[3], &leads(3)).await;
+    assert_leaders(&page, 0, &[3], &leader_verdict(3)).await;
 
     page.seek(9_000).await;
-    assert_leaders(&page, 0, &[2], &leads(2)).await;
+    assert_leaders(&page, 0, &[2], &leader_verdict(2)).await;
 }
 
 #[wasm_bindgen_test]
@@ -67,12 +67,12 @@ async fn a_partition_gives_two_leaders_until_it_is_healed() {
     let mut page = Page::step("09-bully", "silence").await;
     let crashed = 0;
     let cut_off = 1;
-    assert_leaders(&page, crashed, &[2], &leads(2)).await;
+    assert_leaders(&page, crashed, &[2], &leader_verdict(2)).await;
     let split_brain = "Split brain: nodes 2 and 3 both lead";
     assert_leaders(&page, cut_off, &[2, 3], split_brain).await;
 
     page.take_step("Node 3").await;
     assert_ne!(text("#feedback"), "");
-    assert_leaders(&page, crashed, &[2], &leads(2)).await;
-    assert_leaders(&page, cut_off, &[3], &leads(3)).await;
+    assert_leaders(&page, crashed, &[2], &leader_verdict(2)).await;
+    assert_leaders(&page, cut_off, &[3], &leader_verdict(3)).await;
 }

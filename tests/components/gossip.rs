@@ -66,35 +66,37 @@ fn curve(picture: &Picture, lines: Vec<Vec<Point>>) -> Vec<(f32, f32)> {
 #[wasm_bindgen_test]
 async fn the_spread_is_drawn_beside_the_logistic_curve_for_100_and_for_1000_nodes() {
     /// When the update is made, and how often each node pushes, in seconds.
-    const UPDATED: f32 = 1.0;
-    const PERIOD: f32 = 2.0;
+    const UPDATED_AT_S: f32 = 1.0;
+    const PERIOD_S: f32 = 2.0;
 
     let mut page = Page::step("08-gossip", "rounds").await;
     let mut half_informed = Vec::new();
-    for (pane, nodes, written) in [(0, 100.0, "100"), (1, 1_000.0_f32, "1,000")] {
+    for (pane, nodes, node_count_text) in [(0, 100.0, "100"), (1, 1_000.0_f32, "1,000")] {
         let picture = page.results(pane).await;
         let rounds = page.count(pane, "spread_rounds");
-        picture.assert_says(&format!("{rounds} rounds to reach all {written} nodes"));
+        picture.assert_says(&format!(
+            "{rounds} rounds to reach all {node_count_text} nodes"
+        ));
 
         let measured = curve(&picture, picture.stroked(THIS_RUN).solid().lines());
         for seconds in [4, 8, 12, 16, 20] {
             let corner = measured.iter().rfind(|(at, _)| *at <= seconds as f32);
             let count = page.at(seconds * 1_000, |page| page.number(pane, "informed"));
-            let what = format!("the share of {nodes} nodes at {seconds} s");
-            assert_near(&what, corner.unwrap().1, 100.0 * count / nodes, 1.5);
+            let description = format!("the share of {nodes} nodes at {seconds} s");
+            assert_near(&description, corner.unwrap().1, 100.0 * count / nodes, 1.5);
         }
         let (half, _) = *measured.iter().find(|(_, share)| *share >= 50.0).unwrap();
         half_informed.push(half);
 
         let theory = curve(&picture, picture.stroked(Tone::Ink).dashed().lines());
         assert!(theory.len() > 20, "{theory:?}");
-        let growth = nodes / (nodes - 1.0) / PERIOD;
+        let growth = nodes / (nodes - 1.0) / PERIOD_S;
         for (at, share) in theory {
-            let logistic = 100.0 / (1.0 + (nodes - 1.0) * (-growth * (at - UPDATED)).exp());
+            let logistic = 100.0 / (1.0 + (nodes - 1.0) * (-growth * (at - UPDATED_AT_S)).exp());
             assert_near(&format!("theory at {at} s"), share, logistic, 1.0);
         }
     }
     // Ten times the nodes take about ln 10 rounds longer.
     let delay = half_informed[1] - half_informed[0];
-    assert_near("the delay", delay, PERIOD * 10.0_f32.ln(), PERIOD);
+    assert_near("the delay", delay, PERIOD_S * 10.0_f32.ln(), PERIOD_S);
 }

@@ -26,9 +26,9 @@ fn crossed(picture: &Picture) -> Vec<&'static str> {
 #[track_caller]
 fn assert_lane(picture: &Picture, lane: &str, tone: Tone, expected: &[(f32, f32)]) {
     let axis = picture.time_axis();
-    let drawn = picture.stroked(tone).rects_beside(picture.label(lane));
-    assert_eq!(drawn.len(), expected.len(), "{lane} in {tone:?}: {drawn:?}");
-    for (rect, &(from, to)) in drawn.iter().zip(expected) {
+    let rects = picture.stroked(tone).rects_beside(picture.label(lane));
+    assert_eq!(rects.len(), expected.len(), "{lane} in {tone:?}: {rects:?}");
+    for (rect, &(from, to)) in rects.iter().zip(expected) {
         assert_near("its start", axis.seconds_at(rect.x), from, 0.05);
         assert_near("its end", axis.seconds_at(rect.right()), to, 0.05);
     }

@@ -15,8 +15,9 @@ struct Trace {
     rejected: Vec<f32>,
 }
 
-/// The good user's trace and the greedy user's, whose badges the text alternative must count.
-fn traces(picture: &Picture, past: &str) -> [Trace; 2] {
+/// Reads the good user's and the greedy user's traces from the picture, and checks that the text
+/// alternative gives the same counts.
+fn traces(picture: &Picture, window_text: &str) -> [Trace; 2] {
     let axis = picture.time_axis();
     let row = |status: &str, tone: Tone, client: usize| -> Vec<f32> {
         let label = picture.labels(status)[client];
@@ -28,7 +29,7 @@ fn traces(picture: &Picture, past: &str) -> [Trace; 2] {
         let passed = row("passed", PASSED, client);
         let rejected = row("rejected", Tone::Bad, client);
         picture.assert_says(&format!(
-            "{name}: in the last {past}, {} passed and {} got a 429.",
+            "{name}: in the last {window_text}, {} passed and {} got a 429.",
             passed.len(),
             rejected.len()
         ));
@@ -38,16 +39,16 @@ fn traces(picture: &Picture, past: &str) -> [Trace; 2] {
 
 /// Counts a client's requests that are drawn as passed and as rejected in the second starting at
 /// `from`, and checks the counts against the simulator's.
-fn second(page: &mut Page, client: &str, trace: &Trace, from: u64) -> [usize; 2] {
+fn counts_in_second(page: &mut Page, client: &str, trace: &Trace, from: u64) -> [usize; 2] {
     let to = from + 1_000;
     let rows = [("allowed", &trace.passed), ("rejected", &trace.rejected)];
     rows.map(|(outcome, times)| {
         let name = format!("client.{client}.{outcome}");
         let [before, after] = [from, to].map(|at| page.at(at, |page| page.count(0, &name)));
         let is_within = |at: &&f32| (from..to).contains(&((**at * 1e3) as u64));
-        let drawn = times.iter().filter(is_within).count();
-        assert_eq!(drawn, after - before, "{name} from {from} ms: {times:?}");
-        drawn
+        let count = times.iter().filter(is_within).count();
+        assert_eq!(count, after - before, "{name} from {from} ms: {times:?}");
+        count
     })
 }
 
@@ -57,14 +58,14 @@ async fn a_token_bucket_holds_back_the_greedy_user_and_a_shared_one_the_good_use
     page.seek(10_050).await;
     let [good, greedy] = traces(&page.cluster(0).await, "2.1 s");
     // Of ten requests a second, an empty bucket passes five, which is its refill rate.
-    assert_eq!(second(&mut page, "bad", &greedy, 9_050), [5, 5]);
-    assert_eq!(second(&mut page, "good", &good, 9_050), [1, 0]);
+    assert_eq!(counts_in_second(&mut page, "bad", &greedy, 9_050), [5, 5]);
+    assert_eq!(counts_in_second(&mut page, "good", &good, 9_050), [1, 0]);
     assert!(good.rejected.is_empty());
 
     page.set("key", "address").await;
     let [good, greedy] = traces(&page.cluster(0).await, "2.1 s");
-    let [greedy_passed, _] = second(&mut page, "bad", &greedy, 9_050);
-    let [good_passed, _] = second(&mut page, "good", &good, 9_050);
+    let [greedy_passed, _] = counts_in_second(&mut page, "bad", &greedy, 9_050);
+    let [good_passed, _] = counts_in_second(&mut page, "good", &good, 9_050);
     // The two users share those five requests, give or take a token being refilled at either end.
     assert!((4..=6).contains(&(greedy_passed + good_passed)));
     assert!(!good.rejected.is_empty());
@@ -79,7 +80,7 @@ async fn going_over_the_limit_reveals_a_trace_in_which_each_window_fills_up() {
     assert_eq!(text("#go"), "Try to beat the limit");
     // A fixed window's axis reaches further ahead, to its next boundary.
     let [_, greedy] = traces(&page.cluster(0).await, "2.0 s");
-    assert_eq!(second(&mut page, "bad", &greedy, 1_050), [5, 5]);
+    assert_eq!(counts_in_second(&mut page, "bad", &greedy, 1_050), [5, 5]);
     // A fixed window passes the first five of each second, and nothing after them.
     let within_window = |times: &[f32]| times.iter().map(|at| at.fract()).collect::<Vec<_>>();
     let passed = within_window(&greedy.passed);

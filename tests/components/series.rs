@@ -19,8 +19,8 @@ const SUBPIXELS: f64 = 16.0;
 /// The largest difference allowed in one pixel. Line widths are rounded to the backend's pixels,
 /// which can move an edge across one of the four rows into which Chromium divides a pixel. So a
 /// pixel may differ by a little over a quarter, but only a few may do so.
-const LARGEST_DIFFERENCE: f32 = 0.3;
-const TOTAL_DIFFERENCE: f32 = 0.01;
+const PIXEL_DIFFERENCE_MAX: f32 = 0.3;
+const TOTAL_DIFFERENCE_MAX: f32 = 0.01;
 
 /// A chart with every kind of series. Its mark and its axis share a colour, and are painted just
 /// before and just after the series.
@@ -85,7 +85,8 @@ impl Difference {
     fn between(picture: &HtmlCanvasElement, reference: &HtmlCanvasElement) -> Self {
         // The colour of a nearly transparent pixel is mostly rounding error.
         let weighted = |[red, green, blue, opacity]: [u8; 4]| {
-            [red, green, blue, u8::MAX].map(|value| share(value) * share(opacity))
+            [red, green, blue, u8::MAX]
+                .map(|value| channel_fraction(value) * channel_fraction(opacity))
         };
         let picture = Pixels::of(picture);
         let reference = Pixels::of(reference);
@@ -93,12 +94,12 @@ impl Difference {
         let mut total = 0.0;
         let mut ink = 0.0;
         for (found, expected) in picture.all().iter().zip(reference.all()) {
-            ink += share(expected[3]);
+            ink += channel_fraction(expected[3]);
             if found != expected {
                 let channels = weighted(*found).into_iter().zip(weighted(*expected));
-                let most = channels.map(|(a, b)| (a - b).abs()).fold(0.0, f32::max);
-                largest = largest.max(most);
-                total += most;
+                let pixel_difference = channels.map(|(a, b)| (a - b).abs()).fold(0.0, f32::max);
+                largest = largest.max(pixel_difference);
+                total += pixel_difference;
             }
         }
         let total = total / ink;
@@ -106,7 +107,7 @@ impl Difference {
     }
 }
 
-fn share(channel: u8) -> f32 {
+fn channel_fraction(channel: u8) -> f32 {
     f32::from(channel) / f32::from(u8::MAX)
 }
 
@@ -121,13 +122,13 @@ fn series_look_as_they_do_when_the_page_paints_them_itself() {
             let reference = paint(&direct, theme, density);
             let same = Difference::between(&paint(&list, theme, density), &reference);
             assert!(
-                same.largest <= LARGEST_DIFFERENCE && same.total <= TOTAL_DIFFERENCE,
+                same.largest <= PIXEL_DIFFERENCE_MAX && same.total <= TOTAL_DIFFERENCE_MAX,
                 "{case}: {same:?}"
             );
             // Both limits are tight enough to notice that one line has lost its dashes.
             let other = Difference::between(&paint(&undashed, theme, density), &reference);
             assert!(
-                other.largest > LARGEST_DIFFERENCE && other.total > TOTAL_DIFFERENCE,
+                other.largest > PIXEL_DIFFERENCE_MAX && other.total > TOTAL_DIFFERENCE_MAX,
                 "{case}, without dashes: {other:?}"
             );
         }
@@ -174,14 +175,14 @@ fn is_scaled_down(call: &Call, density: f64) -> bool {
 fn plotters_paints_each_series_on_a_finer_grid() {
     let list = list_of(&chart(Dash::Dashed));
     let density = 2.0;
-    let fine = |list: &DisplayList| {
+    let scaled_calls = |list: &DisplayList| {
         let mut calls = calls(&paint(list, &Theme::LIGHT, density));
         calls.retain(|call| is_scaled_down(call, density));
         calls
     };
-    assert!(fine(&unmarked(&list)).is_empty());
+    assert!(scaled_calls(&unmarked(&list)).is_empty());
 
-    let calls = fine(&list);
+    let calls = scaled_calls(&list);
     let named = |names: &[&str]| -> Vec<&Call> {
         let is_named = |call: &&Call| names.contains(&call.name.as_str());
         calls.iter().filter(is_named).collect()

@@ -12,8 +12,8 @@ use yew::{BaseComponent, Renderer};
 
 /// The timeouts for waits before and after a first failure. The second is shorter, so that a broken
 /// page is reported before the runner gives up on the whole program.
-const PATIENCE_MS: f64 = 60_000.0;
-const LATER_PATIENCE_MS: f64 = 5_000.0;
+const TIMEOUT_MS: f64 = 60_000.0;
+const TIMEOUT_AFTER_FAILURE_MS: f64 = 5_000.0;
 
 /// How many unchanged frames count as settled. A resize takes one frame to be observed, and another
 /// to be painted.
@@ -50,7 +50,7 @@ extern "C" {
 
 thread_local! {
     static UNMOUNT: RefCell<Option<Box<dyn FnOnce()>>> = const { RefCell::new(None) };
-    static PATIENCE: Cell<f64> = const { Cell::new(PATIENCE_MS) };
+    static CURRENT_TIMEOUT_MS: Cell<f64> = const { Cell::new(TIMEOUT_MS) };
 }
 
 /// Unmounts the previous test's component. A test cannot do that itself, because a panic in
@@ -97,20 +97,20 @@ pub(super) fn find_all(selector: &str) -> Vec<HtmlElement> {
 /// The text of an element; empty if it is not there.
 pub fn text(selector: &str) -> String {
     let text = find(selector).and_then(|element| element.text_content());
-    plain(&text.unwrap_or_default())
+    with_plain_spaces(&text.unwrap_or_default())
 }
 
 /// Replaces the non-breaking spaces with which the page keeps numbers and their units together.
-pub(super) fn plain(text: &str) -> String {
+pub(super) fn with_plain_spaces(text: &str) -> String {
     text.replace('\u{a0}', " ")
 }
 
 /// Polls after every frame until a condition holds. `what` completes "waiting for".
 pub async fn until(what: &str, mut holds: impl FnMut() -> bool) {
-    let deadline = dom::clock_ms() + PATIENCE.get();
+    let deadline = dom::clock_ms() + CURRENT_TIMEOUT_MS.get();
     while !holds() {
         if dom::clock_ms() > deadline {
-            PATIENCE.set(LATER_PATIENCE_MS);
+            CURRENT_TIMEOUT_MS.set(TIMEOUT_AFTER_FAILURE_MS);
             panic!(
                 "gave up waiting for {what}; the page says: {}",
                 text("#app")
@@ -130,15 +130,16 @@ pub async fn click(selector: &str) {
 }
 
 /// Clicks the element that has exactly these words, of those that a selector finds.
-pub(super) async fn click_on(selector: &str, words: &str) {
-    let says = |element: &HtmlElement| plain(&element.text_content().unwrap()) == words;
-    let found = || find_all(selector).into_iter().find(says);
-    until(&format!("the button {words:?}"), || found().is_some()).await;
+pub(super) async fn click_on(selector: &str, label: &str) {
+    let has_label =
+        |element: &HtmlElement| with_plain_spaces(&element.text_content().unwrap()) == label;
+    let found = || find_all(selector).into_iter().find(has_label);
+    until(&format!("the button {label:?}"), || found().is_some()).await;
     found().unwrap().click();
 }
 
 /// Waits until nothing is loading, and neither the document nor any canvas changes any more.
-pub(super) async fn rest() {
+pub(super) async fn until_idle() {
     let mut last = None;
     let mut quiet = 0;
     until("the page to come to rest", || {

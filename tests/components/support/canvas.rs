@@ -10,11 +10,11 @@ use super::browser::{calls_on, pixels_of};
 pub struct Call {
     pub name: String,
     pub numbers: Vec<f64>,
-    /// Its non-numeric argument, if it has one.
+    /// The call's non-numeric argument, if it has one.
     pub text: String,
-    /// Device pixels to each unit of its numbers.
+    /// Device pixels per unit of the call's numbers.
     pub scale: f64,
-    /// The style that it paints with, as the browser writes it.
+    /// The style that the call paints with, as the browser writes it.
     pub colour: String,
     pub alpha: f32,
     pub is_dashed: bool,
@@ -51,7 +51,7 @@ impl Pixels {
         }
     }
 
-    /// Each as red, green, blue and opacity, row by row.
+    /// Every pixel as red, green, blue and opacity, row by row.
     pub fn all(&self) -> &[[u8; 4]] {
         self.rgba.as_chunks().0
     }

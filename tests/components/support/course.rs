@@ -71,8 +71,12 @@ fn read(sources: Sources) -> BTreeMap<String, String> {
 /// The test lessons link to other lessons, which the compiler needs to know only by name.
 fn selection() -> Selection {
     let mut base = read(BASE);
-    let whole = Selection::new(base.clone(), BTreeMap::new());
-    for slug in whole.tracks().iter().flat_map(|track| &track.order) {
+    let base_selection = Selection::new(base.clone(), BTreeMap::new());
+    for slug in base_selection
+        .tracks()
+        .iter()
+        .flat_map(|track| &track.order)
+    {
         base.insert(format!("{slug}/lesson.toml"), String::new());
     }
     Selection::new(read(LESSONS), base)

@@ -10,7 +10,8 @@ use faultline_sim::Time;
 use faultline_systems::MetricValue;
 
 use super::browser::{
-    change_value, click, click_on, enter_text, find, mount, rest, text, unmount, until, wait_for,
+    change_value, click, click_on, enter_text, find, mount, text, unmount, until, until_idle,
+    wait_for,
 };
 use super::course;
 use super::picture::{Picture, THEME};
@@ -56,7 +57,7 @@ impl Page {
     async fn open(course: &'static Course, address: &str, run: Run) -> Self {
         // Unmount first, because the previous page may save something as it closes.
         unmount();
-        rest().await;
+        until_idle().await;
         let storage = dom::window().local_storage().unwrap().unwrap();
         storage.clear().unwrap();
         storage.set_item(theme::KEY, THEME.name).unwrap();
@@ -67,19 +68,19 @@ impl Page {
             expected: simulate(course, run),
         };
         wait_for("#main:not([data-lead-in]) #stages").await;
-        page.arrive().await;
+        page.until_at_expected_time().await;
         page
     }
 
     /// Waits until the page stands still at the expected moment.
-    async fn arrive(&self) {
+    async fn until_at_expected_time(&self) {
         let now = self.expected.now().as_nanos();
         let times = [clock::seconds(now), clock::milliseconds(now)];
         until(&format!("the clock to stop at {}", times[1]), || {
             times.contains(&text("[data-time]")) && find("#press-play[aria-label=Pause]").is_none()
         })
         .await;
-        rest().await;
+        until_idle().await;
         assert_eq!(text(".notice, #main .fault"), "", "the page has complained");
     }
 
@@ -88,7 +89,7 @@ impl Page {
         let typed = format!("{}.{:03}", millis / 1_000, millis % 1_000);
         enter_text(&wait_for("[data-time]").await, &typed);
         self.expected.seek(Time::from_millis(millis), u64::MAX);
-        self.arrive().await;
+        self.until_at_expected_time().await;
     }
 
     /// Presses the step's button or one of its answers, and skips ahead to the next step.
@@ -106,7 +107,7 @@ impl Page {
         .await;
         let lesson = self.expected.lesson().unwrap();
         self.expected = simulate(self.course, lesson.moment(self.expected.step_index() + 1));
-        self.arrive().await;
+        self.until_at_expected_time().await;
     }
 
     /// Presses one of the playground's main actions, which should give a command. Time then runs,
@@ -150,7 +151,7 @@ impl Page {
         }
         self.expected.set(name, value).unwrap();
         self.expected.settle(u64::MAX);
-        self.arrive().await;
+        self.until_at_expected_time().await;
     }
 
     async fn show(&self, view: &str) {
@@ -159,13 +160,13 @@ impl Page {
             click("#tools").await;
         }
         // The pictures are read at the stage's full width.
-        rest().await;
+        until_idle().await;
         if let Some(close) = find("#close-panel") {
             close.click();
         }
         click(&format!("#show-{view}")).await;
         wait_for(&format!("#stages[data-shown={view}]")).await;
-        rest().await;
+        until_idle().await;
     }
 
     /// Switches to the cluster of a pane.
@@ -174,7 +175,7 @@ impl Page {
         if self.expected.pane_count() > 1 {
             click(&format!("#follow-{pane}")).await;
             wait_for(&format!("#follow-{pane}[aria-pressed=true]")).await;
-            rest().await;
+            until_idle().await;
         }
         Picture::of(&format!("#mechanism .pane:nth-child({})", pane + 1))
     }

@@ -12,7 +12,7 @@ use faultline_view::theme::Theme;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlCanvasElement, HtmlElement};
 
-use super::browser::{find, find_all, plain};
+use super::browser::{find, find_all, with_plain_spaces};
 use super::canvas::{Call, Pixels, calls, rgb};
 
 /// The theme in which the tests open the page.
@@ -35,7 +35,7 @@ enum Form {
 pub struct Arc {
     pub center: Point,
     pub radius: f32,
-    /// Its share of a whole circle.
+    /// The arc's share of a whole circle.
     pub turns: f32,
 }
 
@@ -53,13 +53,13 @@ pub struct Shapes<'a>(Vec<&'a Shape>);
 #[derive(Debug)]
 pub struct Node {
     pub name: String,
-    /// Its accessible name.
+    /// The button's accessible name.
     pub label: String,
     pub bounds: Rect,
 }
 
 pub struct Picture {
-    alternative: String,
+    alt_text: String,
     shapes: Vec<Shape>,
     /// Each text, with its middle.
     labels: Vec<(String, Point)>,
@@ -77,7 +77,7 @@ impl Picture {
         assert_eq!(canvas.get_attribute("role").as_deref(), Some("img"));
         let buttons = find_all(&format!("{pane} .target.round"));
         let mut picture = Self {
-            alternative: plain(&canvas.get_attribute("aria-label").unwrap()),
+            alt_text: with_plain_spaces(&canvas.get_attribute("aria-label").unwrap()),
             shapes: Vec::new(),
             labels: Vec::new(),
             nodes: buttons.iter().map(|button| node(button, &canvas)).collect(),
@@ -127,7 +127,7 @@ impl Picture {
                     _ => length(2) / 2.0,
                 };
                 let middle = point().moved(to_middle, -MIDDLE_OF_TEXT * call.font_size);
-                self.labels.push((plain(&call.text), middle));
+                self.labels.push((with_plain_spaces(&call.text), middle));
             }
             _ => {}
         }
@@ -135,8 +135,8 @@ impl Picture {
 
     fn painted(&self, tone: Tone, is_filled: bool) -> Shapes<'_> {
         let colour = rgb(THEME.graphic(tone));
-        let is_wanted = |shape: &&Shape| shape.colour == colour && shape.is_filled == is_filled;
-        Shapes(self.shapes.iter().filter(is_wanted).collect())
+        let is_match = |shape: &&Shape| shape.colour == colour && shape.is_filled == is_filled;
+        Shapes(self.shapes.iter().filter(is_match).collect())
     }
 
     /// The shapes that are filled with a tone, at any opacity.
@@ -157,28 +157,28 @@ impl Picture {
     }
 
     /// The middle of each text that is exactly these words.
-    pub fn labels(&self, words: &str) -> Vec<Point> {
-        let found = self.labels.iter().filter(|(text, _)| text == words);
+    pub fn labels(&self, expected_text: &str) -> Vec<Point> {
+        let found = self.labels.iter().filter(|(text, _)| text == expected_text);
         found.map(|(_, middle)| *middle).collect()
     }
 
     /// The middle of the first text that is exactly these words. Panics if there is none.
     #[track_caller]
-    pub fn label(&self, words: &str) -> Point {
-        let Some(&middle) = self.labels(words).first() else {
+    pub fn label(&self, expected_text: &str) -> Point {
+        let Some(&middle) = self.labels(expected_text).first() else {
             let all: Vec<_> = self.labels.iter().map(|(text, _)| text).collect();
-            panic!("{words:?} is not among the words on the canvas: {all:?}");
+            panic!("{expected_text:?} is not among the words on the canvas: {all:?}");
         };
         middle
     }
 
-    /// Fails unless its text alternative contains these words.
+    /// Fails unless the picture's text alternative contains this text.
     #[track_caller]
-    pub fn assert_says(&self, words: &str) {
-        let alternative = &self.alternative;
+    pub fn assert_says(&self, expected_text: &str) {
+        let alt_text = &self.alt_text;
         assert!(
-            alternative.contains(words),
-            "{words:?} is not in {alternative:?}"
+            alt_text.contains(expected_text),
+            "{expected_text:?} is not in {alt_text:?}"
         );
     }
 
@@ -209,13 +209,21 @@ impl Picture {
 }
 
 fn node(button: &HtmlElement, canvas: &HtmlCanvasElement) -> Node {
-    let own = button.get_bounding_client_rect();
-    let frame = canvas.get_bounding_client_rect();
-    let (x, y) = (own.left() - frame.left(), own.top() - frame.top());
+    let button_rect = button.get_bounding_client_rect();
+    let canvas_rect = canvas.get_bounding_client_rect();
+    let (x, y) = (
+        button_rect.left() - canvas_rect.left(),
+        button_rect.top() - canvas_rect.top(),
+    );
     Node {
         name: button.get_attribute("data-target").unwrap_or_default(),
-        label: plain(&button.get_attribute("aria-label").unwrap_or_default()),
-        bounds: Rect::new(x as f32, y as f32, own.width() as f32, own.height() as f32),
+        label: with_plain_spaces(&button.get_attribute("aria-label").unwrap_or_default()),
+        bounds: Rect::new(
+            x as f32,
+            y as f32,
+            button_rect.width() as f32,
+            button_rect.height() as f32,
+        ),
     }
 }
 
@@ -265,9 +273,9 @@ impl Shapes<'_> {
     }
 
     /// The rectangles that are level with a place, such as the label of a row.
-    pub fn rects_beside(&self, place: Point) -> Vec<Rect> {
+    pub fn rects_beside(&self, point: Point) -> Vec<Rect> {
         let mut rects = self.rects();
-        rects.retain(|rect| (rect.y..rect.bottom()).contains(&place.y));
+        rects.retain(|rect| (rect.y..rect.bottom()).contains(&point.y));
         rects
     }
 

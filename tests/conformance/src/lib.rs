@@ -14,7 +14,7 @@ pub const SYSTEMS: &str = include_str!("../systems.txt");
 /// The seed of the systems' runs.
 const SEED: u64 = 42;
 
-/// Events that one run may take.
+/// The most events that one run may take.
 const EVENTS_MAX: u64 = 5_000_000;
 
 /// The fingerprints of every system in the registry: one for its default run, and one for each
@@ -24,11 +24,11 @@ const EVENTS_MAX: u64 = 5_000_000;
 pub fn systems() -> String {
     let mut table = String::new();
     for info in registry() {
-        line(&mut table, info, None);
+        write_line(&mut table, info, None);
         for param in info.params {
             if let ParamKind::Choice { options, default } = param.kind {
                 for (option, _) in options.iter().filter(|(option, _)| *option != default) {
-                    line(&mut table, info, Some((param.name, option)));
+                    write_line(&mut table, info, Some((param.name, option)));
                 }
             }
         }
@@ -36,7 +36,7 @@ pub fn systems() -> String {
     table
 }
 
-fn line(table: &mut String, info: &'static SystemInfo, change: Option<(&str, &str)>) {
+fn write_line(table: &mut String, info: &'static SystemInfo, change: Option<(&str, &str)>) {
     // A run that needs a learner's program does not start without one.
     let Some(lab) = run(info, change) else {
         return;

@@ -6,12 +6,12 @@ use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_config
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// Turns that do not count, because the browser first runs unoptimised WebAssembly while it
+/// Rounds that are not measured, because the browser first runs unoptimised WebAssembly while it
 /// optimises.
-const WARM_UP_TURNS: usize = 3;
+const WARM_UP_ROUNDS: usize = 3;
 
-/// Turns that count, as many as those of `faultline bench --limit`.
-const TURNS: usize = 7;
+/// Rounds that are measured, as many as in `faultline bench --limit`.
+const MEASURED_ROUNDS: usize = 7;
 
 #[wasm_bindgen_test]
 fn workloads() {
@@ -25,9 +25,9 @@ fn workloads() {
                 limit: true,
                 ..Options::default()
             };
-            for turn in 0..WARM_UP_TURNS + TURNS {
+            for round in 0..WARM_UP_ROUNDS + MEASURED_ROUNDS {
                 let report = run(name, SEED, &options, &mut clock).expect("a workload's name");
-                if turn >= WARM_UP_TURNS {
+                if round >= WARM_UP_ROUNDS {
                     let line = serde_json::to_string(&report).expect("a report is plain data");
                     console_log!("{line}");
                 }

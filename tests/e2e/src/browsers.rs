@@ -16,7 +16,7 @@ use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Map, Value, json};
 
-use crate::{PATIENCE, Site, dist, driver, is_development, setting};
+use crate::{Site, TIMEOUT, dist, driver, is_development, setting};
 
 const IN_ONE_PROCESS: [&str; 3] = [
     "--disable-site-isolation-trials",
@@ -117,7 +117,7 @@ async fn with_new_tab(browser: Browser) -> Result<Browser> {
 async fn start() -> Result<Client> {
     let mut arguments = vec![
         "--headless=new",
-        // Without a sandbox it also runs as root, in a container.
+        // Without a sandbox, Chromium can also run as root, as in a container.
         "--no-sandbox",
         "--disable-gpu",
         "--disable-dev-shm-usage",
@@ -149,7 +149,7 @@ async fn start() -> Result<Client> {
 
 async fn connect(mut capabilities: Map<String, Value>) -> Result<Client> {
     // A page that hangs should fail its own test, not stall the whole run.
-    let limit_ms = PATIENCE.as_secs() * 1_000;
+    let limit_ms = TIMEOUT.as_secs() * 1_000;
     capabilities.insert(
         "timeouts".to_owned(),
         json!({ "pageLoad": limit_ms, "script": limit_ms }),

@@ -57,7 +57,7 @@ pub async fn devtools(client: &Client, command: &'static str, parameters: Value)
         .await?)
 }
 
-async fn take(client: &Client, kind: &'static str) -> Result<Vec<Value>> {
+async fn take_log(client: &Client, kind: &'static str) -> Result<Vec<Value>> {
     let log = client.issue_cmd(TakeLog { kind }).await?;
     let entries = log.as_array().context("the log is not a list")?;
     Ok(entries.clone())
@@ -65,17 +65,17 @@ async fn take(client: &Client, kind: &'static str) -> Result<Vec<Value>> {
 
 /// Warnings and errors of the console since the last call.
 pub async fn console(client: &Client) -> Result<Vec<String>> {
-    let entries = take(client, "browser").await?;
-    Ok(complaints(&entries))
+    let entries = take_log(client, "browser").await?;
+    Ok(warnings_and_errors(&entries))
 }
 
 /// Addresses requested since the last call, those inside the browser left out.
 pub async fn requests(client: &Client) -> Result<Vec<Url>> {
-    let entries = take(client, "performance").await?;
+    let entries = take_log(client, "performance").await?;
     Ok(entries.iter().filter_map(request).collect())
 }
 
-fn complaints(entries: &[Value]) -> Vec<String> {
+fn warnings_and_errors(entries: &[Value]) -> Vec<String> {
     entries
         .iter()
         .filter(|entry| matches!(entry["level"].as_str(), Some("SEVERE" | "WARNING")))
@@ -127,11 +127,11 @@ mod tests {
     }
 
     #[test]
-    fn information_in_the_console_is_no_complaint() {
+    fn informational_console_messages_are_ignored() {
         let entries = [
             json!({ "level": "INFO", "message": "fine" }),
             json!({ "level": "SEVERE", "message": "broken" }),
         ];
-        assert_eq!(complaints(&entries), ["broken"]);
+        assert_eq!(warnings_and_errors(&entries), ["broken"]);
     }
 }

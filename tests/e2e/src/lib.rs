@@ -33,7 +33,7 @@ mod visit;
 pub use broker::Broker;
 pub use fantoccini;
 pub use page::Page;
-pub use patience::{PATIENCE, eventually};
+pub use patience::{TIMEOUT, eventually};
 pub use site::Site;
 pub use visit::{Visit, visit, visit_in_any_browser};
 
@@ -50,8 +50,9 @@ fn dist() -> Result<PathBuf> {
     setting("FAULTLINE_DIST").map(PathBuf::from)
 }
 
-/// Whether the site under test is the development site, on which the tests make playback rest
-/// between frames. The published site, whose program is in a version's folder, plays unthrottled.
+/// Whether the site under test is the development site, on which the tests throttle playback by
+/// pausing between frames. The published site, which keeps its WebAssembly in a versioned folder,
+/// plays unthrottled.
 fn is_development() -> Result<bool> {
     Ok(dist()?.join("app_bg.wasm").is_file())
 }

@@ -65,9 +65,8 @@ impl Page {
 
     /// The element, as soon as there is one.
     pub async fn wait_for(&self, selector: &str) -> Result<Element> {
-        let is_there = format!("document.querySelector({})", json!(selector));
-        self.wait(&is_there, async || self.find(selector).await)
-            .await
+        let exists = format!("document.querySelector({})", json!(selector));
+        self.wait(&exists, async || self.find(selector).await).await
     }
 
     /// Waits until the text of an element contains `text`, and gives it whole.
@@ -95,7 +94,7 @@ impl Page {
                 Ok(_) => anyhow!("still false: {condition}"),
                 Err(error) => error.context(format!("waiting until {condition}")),
             };
-            deadline.allows(failure)?;
+            deadline.allow_retry(failure)?;
             // A condition that the page has observed counts, even if it no longer holds.
             if self.watch(condition).await {
                 return Ok(());
@@ -103,16 +102,16 @@ impl Page {
         }
     }
 
-    /// Repeats `check` until it succeeds. Between attempts, the page watches for `sign`, a
+    /// Repeats `check` until it succeeds. Between attempts, the page watches for `wake_condition`, a
     /// JavaScript expression that suggests that the check will now pass.
-    async fn wait<T>(&self, sign: &str, check: impl AsyncFn() -> Result<T>) -> Result<T> {
+    async fn wait<T>(&self, wake_condition: &str, check: impl AsyncFn() -> Result<T>) -> Result<T> {
         let deadline = Deadline::start();
         loop {
             match check().await {
                 Ok(found) => return Ok(found),
-                Err(failure) => deadline.allows(failure)?,
+                Err(failure) => deadline.allow_retry(failure)?,
             }
-            self.watch(sign).await;
+            self.watch(wake_condition).await;
         }
     }
 
@@ -143,8 +142,8 @@ impl Page {
 
     /// The visible text of an element.
     pub async fn text(&self, selector: &str) -> Result<String> {
-        let is_there = format!("document.querySelector({})", json!(selector));
-        self.wait(&is_there, async || {
+        let exists = format!("document.querySelector({})", json!(selector));
+        self.wait(&exists, async || {
             self.updated().await?;
             Ok(self.find(selector).await?.text().await?)
         })
@@ -153,9 +152,9 @@ impl Page {
 
     /// Clicks an element.
     pub async fn click(&self, selector: &str) -> Result<()> {
-        let is_there = format!("document.querySelector({})", json!(selector));
-        let aim = async || self.run_with(CLICK_POINT, vec![json!(selector)]).await;
-        let point = self.wait(&is_there, aim).await?;
+        let exists = format!("document.querySelector({})", json!(selector));
+        let find_click_point = async || self.run_with(CLICK_POINT, vec![json!(selector)]).await;
+        let point = self.wait(&exists, find_click_point).await?;
         let clicked = match serde_json::from_value(point)? {
             // The driver's own click takes five times as long to find the same point.
             Some((x, y)) => {
@@ -206,8 +205,8 @@ impl Page {
         driver::console(&self.client).await
     }
 
-    /// Fails if the page has logged a complaint or asked another host for
-    /// anything since the last call.
+    /// Fails if the page has logged a warning or an error, or sent a request to another host, since
+    /// the last call.
     pub async fn assert_clean(&self) -> Result<()> {
         self.assert_clean_apart_from(None).await
     }
@@ -216,17 +215,17 @@ impl Page {
     pub async fn assert_clean_apart_from(&self, broker: Option<&crate::Broker>) -> Result<()> {
         let names_broker =
             |text: &str| broker.is_some_and(|broker| text.contains(&broker.address()));
-        let mut complaints = self.console().await?;
-        complaints.retain(|complaint| !names_broker(complaint));
+        let mut console_errors = self.console().await?;
+        console_errors.retain(|message| !names_broker(message));
         ensure!(
-            complaints.is_empty(),
+            console_errors.is_empty(),
             "the console says: {}",
-            complaints.join("\n")
+            console_errors.join("\n")
         );
-        let own = Url::parse(&self.address)?;
+        let site_url = Url::parse(&self.address)?;
         for request in driver::requests(&self.client).await? {
             ensure!(
-                request.host() == own.host() && request.port() == own.port()
+                request.host() == site_url.host() && request.port() == site_url.port()
                     || names_broker(request.as_str()),
                 "a request to another host: {request}"
             );
@@ -320,7 +319,7 @@ impl Page {
 
 fn violation(violation: &Value) -> String {
     let nodes = violation["nodes"].as_array().map_or(&[][..], Vec::as_slice);
-    let places: Vec<String> = nodes
+    let node_lines: Vec<String> = nodes
         .iter()
         .map(|node| format!("    {} {}", node["target"], node["failureSummary"]))
         .collect();
@@ -328,6 +327,6 @@ fn violation(violation: &Value) -> String {
         "  {}: {}\n{}",
         violation["id"],
         violation["help"],
-        places.join("\n")
+        node_lines.join("\n")
     )
 }

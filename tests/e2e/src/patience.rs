@@ -8,20 +8,20 @@ use anyhow::{Error, Result};
 use tokio::time::{Instant, sleep};
 
 /// The longest wait.
-pub const PATIENCE: Duration = Duration::from_secs(180);
+pub const TIMEOUT: Duration = Duration::from_secs(180);
 /// The longest wait once any wait has timed out. The test run has failed by then, and should end
 /// soon.
-const AFTER_FAILURE: Duration = Duration::from_secs(20);
+const TIMEOUT_AFTER_FAILURE: Duration = Duration::from_secs(20);
 const POLL_EVERY: Duration = Duration::from_millis(30);
 
 /// The driver's error messages for a test's own malformed selector or script.
-const MISTAKES: [&str; 3] = [
+const PERMANENT_ERRORS: [&str; 3] = [
     "invalid selector",
     "not a valid selector",
     "Unexpected token",
 ];
 
-static HAS_RUN_OUT: AtomicBool = AtomicBool::new(false);
+static HAS_TIMED_OUT: AtomicBool = AtomicBool::new(false);
 
 /// The end of one wait.
 pub(crate) struct Deadline(Instant);
@@ -36,10 +36,10 @@ impl Deadline {
     /// While a page is being replaced, the driver fails in many ways that differ between its
     /// versions, and a script may find half a document. So only a permanent failure ends a wait
     /// early.
-    pub(crate) fn allows(&self, failure: Error) -> Result<()> {
+    pub(crate) fn allow_retry(&self, failure: Error) -> Result<()> {
         let text = format!("{failure:#}");
-        let is_mistake = MISTAKES.iter().any(|words| text.contains(words));
-        if is_mistake || crate::visit::lost_its_browser(&failure) || self.has_passed() {
+        let is_permanent = PERMANENT_ERRORS.iter().any(|phrase| text.contains(phrase));
+        if is_permanent || crate::visit::lost_its_browser(&failure) || self.has_passed() {
             Err(failure)
         } else {
             Ok(())
@@ -47,13 +47,13 @@ impl Deadline {
     }
 
     fn has_passed(&self) -> bool {
-        let limit = if HAS_RUN_OUT.load(Ordering::Relaxed) {
-            AFTER_FAILURE
+        let limit = if HAS_TIMED_OUT.load(Ordering::Relaxed) {
+            TIMEOUT_AFTER_FAILURE
         } else {
-            PATIENCE
+            TIMEOUT
         };
         let has_passed = self.0.elapsed() > limit;
-        HAS_RUN_OUT.fetch_or(has_passed, Ordering::Relaxed);
+        HAS_TIMED_OUT.fetch_or(has_passed, Ordering::Relaxed);
         has_passed
     }
 }
@@ -65,7 +65,7 @@ pub async fn eventually<T>(mut check: impl AsyncFnMut() -> Result<T>) -> Result<
     loop {
         match check().await {
             Ok(found) => return Ok(found),
-            Err(failure) => deadline.allows(failure)?,
+            Err(failure) => deadline.allow_retry(failure)?,
         }
         sleep(POLL_EVERY).await;
     }

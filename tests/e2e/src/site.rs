@@ -31,7 +31,8 @@ impl Site {
         let stopped = Arc::new(AtomicBool::new(false));
         let listener = thread::spawn({
             let stopped = Arc::clone(&stopped);
-            let place: Arc<(PathBuf, String)> = Arc::new((folder.to_path_buf(), base.to_owned()));
+            let folder_and_base: Arc<(PathBuf, String)> =
+                Arc::new((folder.to_path_buf(), base.to_owned()));
             move || {
                 for connection in listener.incoming().flatten() {
                     if stopped.load(Ordering::Relaxed) {
@@ -39,10 +40,10 @@ impl Site {
                     }
                     // Use a thread per connection, because a browser may open one in advance and
                     // leave it idle while it waits on another.
-                    let place = Arc::clone(&place);
+                    let folder_and_base = Arc::clone(&folder_and_base);
                     thread::spawn(move || {
                         // A browser that went away in the middle is no failure.
-                        let _ = answer(connection, &place.0, &place.1);
+                        let _ = answer(connection, &folder_and_base.0, &folder_and_base.1);
                     });
                 }
             }
@@ -104,10 +105,10 @@ fn answer(mut connection: TcpStream, folder: &Path, base: &str) -> io::Result<()
     let target = words.next().unwrap_or_default();
     let path = file_of(target, folder, base).filter(|path| path.is_file());
     let file = path.and_then(|path| Some((File::open(&path).ok()?, path)));
-    let (status, kind, file) = match (method, file) {
+    let (status, content_type, file) = match (method, file) {
         ("GET" | "HEAD", Some((file, path))) => {
-            let kind = mime_guess::from_path(path).first_or_octet_stream();
-            ("200 OK", kind.to_string(), Some(file))
+            let content_type = mime_guess::from_path(path).first_or_octet_stream();
+            ("200 OK", content_type.to_string(), Some(file))
         }
         ("GET" | "HEAD", None) => ("404 Not Found", "text/plain".to_owned(), None),
         _ => ("405 Method Not Allowed", "text/plain".to_owned(), None),
@@ -124,7 +125,7 @@ fn answer(mut connection: TcpStream, folder: &Path, base: &str) -> io::Result<()
     };
     // In one write, because every piece would wake the browser.
     let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\n\
+        "HTTP/1.1 {status}\r\nContent-Type: {content_type}\r\nContent-Length: {length}\r\n\
          Access-Control-Allow-Origin: *\r\n{caching}Connection: close\r\n\r\n"
     );
     connection.write_all(head.as_bytes())?;

@@ -5,7 +5,8 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
 
-/// The Python engine and the editor in `code/` load in the background, and have their own budget.
+/// The download budget for the Python engine and the editor in `code/`. It is separate from the
+/// page's, because they load in the background.
 pub const ENGINE_BYTES_MAX: usize = 5_500_000;
 
 /// A file's size after `gzip -9`, which a web server sends.
@@ -16,7 +17,8 @@ pub fn gzip_bytes(file: &Path) -> Result<usize> {
     Ok(miniz_oxide::deflate::compress_to_vec(&content, LEVEL).len() + HEADER_AND_TRAILER)
 }
 
-/// The same for all files in `code/`, without the tapes, which belong to their lessons.
+/// The total gzipped size of the files in `code/`, without the tapes, which belong to their
+/// lessons.
 pub fn engine_gzip_bytes(site: &Path) -> Result<usize> {
     // The engine's module has a folder of its own, beside the version's.
     let folders = fs::read_dir(site)?.flatten();

@@ -21,12 +21,12 @@ pub struct Visit {
     /// Whether the visitor prefers a dark page.
     pub dark: bool,
     /// Whether the visitor prefers reduced motion.
-    pub still: bool,
+    pub reduced_motion: bool,
     /// Whether the start page is opened before the test begins. Most go to a lesson at once.
     pub at_start: bool,
     /// Whether the page may store an offline copy. That downloads the whole site, which most tests
     /// do not need, so by default the visitor asks to save data.
-    pub keeps: bool,
+    pub stores_offline_copy: bool,
     /// Whether the visitor has pressed *Explore this run* before, since most tests use the tools.
     pub has_tools: bool,
 }
@@ -39,9 +39,9 @@ impl Default for Visit {
             base: "/",
             size: (1280, 800),
             dark: false,
-            still: false,
+            reduced_motion: false,
             at_start: false,
-            keeps: false,
+            stores_offline_copy: false,
             has_tools: true,
         }
     }
@@ -92,7 +92,9 @@ where
     match one_visit(name, &visit, &mut test).await {
         // Retry once. One lost browser in a whole run is not the page's fault, but a second one may
         // be.
-        Err(error) if lost_its_browser(&error) && !LOST_ONE.swap(true, Ordering::Relaxed) => {
+        Err(error)
+            if lost_its_browser(&error) && !HAS_LOST_A_BROWSER.swap(true, Ordering::Relaxed) =>
+        {
             eprintln!("{name}: the browser was lost; once more: {error:#}");
             one_visit(name, &visit, &mut test).await
         }
@@ -108,7 +110,7 @@ where
 {
     // The drivers of Firefox and WebKit allow only one session at a time.
     static DRIVER: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
-    let _turn = DRIVER.lock().await;
+    let _driver_guard = DRIVER.lock().await;
     let site = Site::new(&dist()?, "/")?;
     let client = browsers::any().await?;
     let page = Page::new(client.clone(), site.address());
@@ -125,14 +127,14 @@ where
 }
 
 /// Whether a visit of this run has lost its browser.
-static LOST_ONE: AtomicBool = AtomicBool::new(false);
+static HAS_LOST_A_BROWSER: AtomicBool = AtomicBool::new(false);
 
 /// Whether a visit failed because there was no browser any more.
 pub(crate) fn lost_its_browser(error: &anyhow::Error) -> bool {
     let text = format!("{error:#}");
     ["disconnected", "invalid session id"]
         .iter()
-        .any(|words| text.contains(words))
+        .any(|phrase| text.contains(phrase))
 }
 
 async fn one_visit<Test>(name: &str, visit: &Visit, test: &mut Test) -> Result<()>
@@ -149,7 +151,7 @@ where
     let checked = async {
         page.resize(visit.size.0, visit.size.1).await?;
         let scheme = if visit.dark { "dark" } else { "light" };
-        let motion = if visit.still {
+        let motion = if visit.reduced_motion {
             "reduce"
         } else {
             "no-preference"
@@ -159,7 +161,7 @@ where
             ("prefers-reduced-motion", motion),
         ])
         .await?;
-        if !visit.keeps {
+        if !visit.stores_offline_copy {
             page.before_load(SAVES_DATA).await?;
         }
         if visit.has_tools {
@@ -186,13 +188,13 @@ where
             Ok(path) => format!("{name}: a picture is in {}", path.display()),
             Err(error) => format!("{name}: no picture: {error:#}"),
         };
-        let complaints = page.console().await.unwrap_or_default();
-        if !complaints.is_empty() {
-            eprintln!("{name}: the console says {complaints:#?}");
+        let console_errors = page.console().await.unwrap_or_default();
+        if !console_errors.is_empty() {
+            eprintln!("{name}: the console says {console_errors:#?}");
         }
     }
     // A browser is not reused if it has an offline copy of a site, or if its page hangs.
-    let ended = if responds && !visit.keeps {
+    let ended = if responds && !visit.stores_offline_copy {
         browsers::give_back(browser).await
     } else {
         browser.client.close().await.map_err(Into::into)

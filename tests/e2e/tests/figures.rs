@@ -27,9 +27,9 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 /// A thousand nodes that have about five thousand messages in flight at any time.
-const CROWD: [(&str, &str); 3] = [("nodes", "1000"), ("fanout", "5"), ("latency", "1s")];
+const LARGE_GOSSIP: [(&str, &str); 3] = [("nodes", "1000"), ("fanout", "5"), ("latency", "1s")];
 /// A thousand servers behind one balancer, and ten thousand requests a second.
-const RUSH: [(&str, &str); 6] = [
+const HEAVY_LOAD: [(&str, &str); 6] = [
     ("nodes", "1000"),
     ("rate", "10000"),
     ("arrivals", "poisson"),
@@ -37,13 +37,14 @@ const RUSH: [(&str, &str); 6] = [
     ("load_factor", "28"),
     ("policy", "round-robin"),
 ];
-/// When the run of the crowd has made a million events, nanoseconds.
-const MILLION_AT: u64 = 127_000_000_000;
-/// How long a run may take to get there.
-const PATIENCE: Duration = Duration::from_secs(180);
+/// The virtual time, in nanoseconds, at which the [`LARGE_GOSSIP`] run has had a million events.
+const MILLION_EVENTS_AT_NS: u64 = 127_000_000_000;
+/// The longest wait for a run to reach a time, or for an exercise's tests to pass.
+const TIMEOUT: Duration = Duration::from_secs(180);
 
-/// Keeps how long each frame's work took, in milliseconds, and each interaction to its paint.
-const WATCH: &str = "{
+/// A script that records how long each frame's work took, and each interaction until its paint, in
+/// milliseconds.
+const RECORD_TIMINGS: &str = "{
     window.frames_ms = [];
     const ask = window.requestAnimationFrame.bind(window);
     window.requestAnimationFrame = (work) => ask((time) => {
@@ -59,13 +60,13 @@ const WATCH: &str = "{
     }).observe({ type: 'event', durationThreshold: 16 });
 }";
 
-/// Prints a figure: the median, the 95th percentile and the most of some times.
+/// Prints one measurement as JSON: the median, the 95th percentile and the maximum of some times.
 fn print(figure: &str, budget_ms: Option<f64>, times: &Value) -> Result<()> {
     let times: Vec<f64> = serde_json::from_value(times.clone()).context("a list of times")?;
     let mut times = times;
     ensure!(!times.is_empty(), "{figure}: nothing was measured");
     times.sort_by(f64::total_cmp);
-    let at = |part: f64| times[((times.len() - 1) as f64 * part).round() as usize];
+    let at = |fraction: f64| times[((times.len() - 1) as f64 * fraction).round() as usize];
     let line = json!({
         "figure": figure, "count": times.len(), "budget_ms": budget_ms,
         "median_ms": at(0.5), "p95_ms": at(0.95), "most_ms": at(1.0),
@@ -74,8 +75,8 @@ fn print(figure: &str, budget_ms: Option<f64>, times: &Value) -> Result<()> {
     Ok(())
 }
 
-/// A lesson with these parameters, at a time.
-fn lesson(slug: &str, params: &[(&str, &str)], at: u64) -> Result<String> {
+/// The link to a lesson with these parameters, at a time.
+fn lesson_link(slug: &str, params: &[(&str, &str)], at: u64) -> Result<String> {
     let pair = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
     let system = match slug {
         "08-gossip" => "gossip",
@@ -90,19 +91,19 @@ fn lesson(slug: &str, params: &[(&str, &str)], at: u64) -> Result<String> {
     Ok(Address::of_run(&run, false)?.to_string())
 }
 
-/// The gossip lesson with the crowd, at a time.
-fn crowd(at: u64) -> Result<String> {
-    lesson("08-gossip", &CROWD, at)
+/// The link to the gossip lesson with [`LARGE_GOSSIP`], at a time.
+fn large_gossip_link(at: u64) -> Result<String> {
+    lesson_link("08-gossip", &LARGE_GOSSIP, at)
 }
 
 /// Opens an address and waits until the clock shows a time.
-async fn open_at(page: &Page, part: &str, time: &str) -> Result<()> {
-    page.open(part).await?;
+async fn open_at(page: &Page, address: &str, time: &str) -> Result<()> {
+    page.open(address).await?;
     page.wait_for("[data-time]").await?;
     let start = Instant::now();
     let script = "return document.querySelector('[data-time]')?.textContent ?? '';";
     while page.run(script).await? != time {
-        ensure!(start.elapsed() < PATIENCE, "the run never gets to {time}");
+        ensure!(start.elapsed() < TIMEOUT, "the run never gets to {time}");
         sleep(Duration::from_millis(200)).await;
     }
     // The rest of the page loads after the lesson.
@@ -111,17 +112,17 @@ async fn open_at(page: &Page, part: &str, time: &str) -> Result<()> {
 }
 
 /// The browser's own count of the seconds it was busy with something.
-async fn busy_s(page: &Page, what: &[&str]) -> Result<f64> {
+async fn busy_s(page: &Page, names: &[&str]) -> Result<f64> {
     let metrics = page.devtools("Performance.getMetrics", json!({})).await?;
     let metrics = metrics["metrics"].as_array().context("no metrics")?;
-    let of = |name: &&str| {
+    let value_of = |name: &&str| {
         let mut metrics = metrics.iter();
         metrics
             .find(|metric| metric["name"] == **name)
             .and_then(|metric| metric["value"].as_f64())
             .unwrap_or(0.0)
     };
-    Ok(what.iter().map(of).sum())
+    Ok(names.iter().map(value_of).sum())
 }
 
 /// How long a lesson takes to draw its stage when nothing is cached.
@@ -159,16 +160,16 @@ async fn figures() -> Result<()> {
     };
     visit("opening", Visit::default(), opening).await?;
     visit("figures", wide, async |page| {
-        page.before_load(WATCH).await?;
-        frames(page).await?;
-        playgrounds(page).await?;
-        rush(page).await?;
-        seeks(page).await?;
-        clicks(page).await?;
-        program(page).await?;
-        exercise(page, "13-hash", "a hash function", Some(1_000.0), 15_000.0).await?;
-        exercise(page, "34-cut-cable", "broadcast", None, 15_000.0).await?;
-        exercise(page, "40-own-store", "Raft", Some(3_000.0), 60_000.0).await?;
+        page.before_load(RECORD_TIMINGS).await?;
+        measure_frames(page).await?;
+        measure_playgrounds(page).await?;
+        measure_heavy_load(page).await?;
+        measure_seeks(page).await?;
+        measure_clicks(page).await?;
+        measure_program(page).await?;
+        measure_exercise(page, "13-hash", "a hash function", Some(1_000.0), 15_000.0).await?;
+        measure_exercise(page, "34-cut-cable", "broadcast", None, 15_000.0).await?;
+        measure_exercise(page, "40-own-store", "Raft", Some(3_000.0), 60_000.0).await?;
         engine_size()
     })
     .await
@@ -207,11 +208,11 @@ async fn full_room() -> Result<()> {
     visit("room", Visit::default(), room::vote).await
 }
 
-async fn frames(page: &Page) -> Result<()> {
-    open_at(page, &crowd(20_000_000_000)?, "20.0 s").await?;
-    let (frames, mean) = played(page).await?;
+async fn measure_frames(page: &Page) -> Result<()> {
+    open_at(page, &large_gossip_link(20_000_000_000)?, "20.0 s").await?;
+    let (frames, mean) = play_and_measure(page).await?;
     print("frame: 1,000 nodes, 5,000 messages", Some(8.0), &frames)?;
-    // With what the page writes beside the stage, a few times a second.
+    // This mean includes the text that the page updates beside the stage a few times a second.
     print(
         "frame: all script, style and layout, mean",
         Some(8.0),
@@ -220,7 +221,7 @@ async fn frames(page: &Page) -> Result<()> {
 }
 
 /// Every system's mechanism and result, side by side at the size of its lessons.
-async fn playgrounds(page: &Page) -> Result<()> {
+async fn measure_playgrounds(page: &Page) -> Result<()> {
     let mut medians = Vec::new();
     for system in faultline_systems::registry() {
         page.open(&format!("#/{}", system.name)).await?;
@@ -240,32 +241,32 @@ async fn playgrounds(page: &Page) -> Result<()> {
     )
 }
 
-async fn rush(page: &Page) -> Result<()> {
-    rush_of(
+async fn measure_heavy_load(page: &Page) -> Result<()> {
+    measure_load(
         page,
         "02-scaling",
-        &RUSH,
+        &HEAVY_LOAD,
         "1,000 servers, 10,000 requests/s",
     )
     .await?;
     // Two balancers side by side, each with its own policy, servers and requests.
-    let [rush @ .., _] = &RUSH;
-    rush_of(page, "03-balancing", rush, "twice that, side by side").await
+    let [params @ .., _] = &HEAVY_LOAD;
+    measure_load(page, "03-balancing", params, "twice that, side by side").await
 }
 
-async fn rush_of(page: &Page, slug: &str, params: &[(&str, &str)], what: &str) -> Result<()> {
-    let at = lesson(slug, params, 5_000_000_000)?;
+async fn measure_load(page: &Page, slug: &str, params: &[(&str, &str)], label: &str) -> Result<()> {
+    let at = lesson_link(slug, params, 5_000_000_000)?;
     open_at(page, &at, "5.0 s").await?;
-    let (frames, mean) = played(page).await?;
+    let (frames, mean) = play_and_measure(page).await?;
     let budget = Some(1000.0 / 60.0);
-    print(&format!("frame: {what}"), budget, &frames)?;
+    print(&format!("frame: {label}"), budget, &frames)?;
     print("frame: all script, style and layout, mean", budget, &mean)?;
     let count = frames.as_array().map_or(0, Vec::len);
     let virtual_s = page
         .run("return document.querySelector('[data-time]').textContent;")
         .await?;
     eprintln!(
-        "{what}: {} frames a second; after nine seconds from 5 s the clock shows {virtual_s}",
+        "{label}: {} frames a second; after nine seconds from 5 s the clock shows {virtual_s}",
         count as f64 / 8.0
     );
     Ok(())
@@ -273,25 +274,25 @@ async fn rush_of(page: &Page, slug: &str, params: &[(&str, &str)], what: &str) -
 
 /// Plays for nine seconds. Returns the frame times of the last eight, and the mean per frame of all
 /// the browser's work for the page.
-async fn played(page: &Page) -> Result<(Value, Value)> {
+async fn play_and_measure(page: &Page) -> Result<(Value, Value)> {
     page.devtools("Performance.enable", json!({})).await?;
-    let ours = ["ScriptDuration", "RecalcStyleDuration", "LayoutDuration"];
+    let page_metrics = ["ScriptDuration", "RecalcStyleDuration", "LayoutDuration"];
     // Slow motion would spare the frames most of their events.
     page.click("#slow-motion").await?;
     page.click("#press-play").await?;
     sleep(Duration::from_secs(1)).await;
     page.run("window.frames_ms.length = 0;").await?;
-    let before = busy_s(page, &ours).await?;
+    let before = busy_s(page, &page_metrics).await?;
     sleep(Duration::from_secs(8)).await;
-    let busy_ms = (busy_s(page, &ours).await? - before) * 1e3;
+    let busy_ms = (busy_s(page, &page_metrics).await? - before) * 1e3;
     let frames = page.run("return window.frames_ms;").await?;
     page.click("#press-play").await?;
     let count = frames.as_array().map_or(1, Vec::len).max(1);
     Ok((frames, json!([busy_ms / count as f64])))
 }
 
-async fn seeks(page: &Page) -> Result<()> {
-    open_at(page, &crowd(MILLION_AT)?, "127.0 s").await?;
+async fn measure_seeks(page: &Page) -> Result<()> {
+    open_at(page, &large_gossip_link(MILLION_EVENTS_AT_NS)?, "127.0 s").await?;
     let script = "
         const done = arguments[0];
         const scrub = document.getElementById('scrub');
@@ -328,7 +329,7 @@ async fn seeks(page: &Page) -> Result<()> {
     Ok(())
 }
 
-async fn clicks(page: &Page) -> Result<()> {
+async fn measure_clicks(page: &Page) -> Result<()> {
     open_at(page, "#/05-sharding", "2.0 s").await?;
     for control in [
         "#show-both",
@@ -358,8 +359,8 @@ async fn clicks(page: &Page) -> Result<()> {
     print("click to paint", Some(100.0), &clicks)
 }
 
-/// A program that hashes 100,000 keys: from the press on Run until the figures stand.
-async fn program(page: &Page) -> Result<()> {
+/// Measures a program that hashes 100,000 keys, from pressing Run until the metrics are shown.
+async fn measure_program(page: &Page) -> Result<()> {
     let params = [
         ("strategy", "modulo"),
         ("nodes", "4"),
@@ -428,10 +429,10 @@ async fn program(page: &Page) -> Result<()> {
 
 /// A lesson's last exercise: from pressing Run tests on its solution until the stage is painted, the
 /// first test has a verdict, and all have passed.
-async fn exercise(
+async fn measure_exercise(
     page: &Page,
     slug: &str,
-    what: &str,
+    label: &str,
     stage_budget_ms: Option<f64>,
     suite_budget_ms: f64,
 ) -> Result<()> {
@@ -494,7 +495,7 @@ async fn exercise(
         times.push(ran["ms"].clone());
         let start = Instant::now();
         while page.run("return Boolean(tested.all);").await? == false {
-            ensure!(start.elapsed() < PATIENCE, "{slug}: the tests never pass");
+            ensure!(start.elapsed() < TIMEOUT, "{slug}: the tests never pass");
             sleep(Duration::from_millis(200)).await;
         }
         firsts.push(page.run("return tested.first ?? tested.all;").await?);
@@ -508,7 +509,7 @@ async fn exercise(
     figures
         .into_iter()
         .try_for_each(|(figure, budget_ms, times)| {
-            print(&format!("{figure}: {what}"), budget_ms, &json!(times))
+            print(&format!("{figure}: {label}"), budget_ms, &json!(times))
         })
 }
 

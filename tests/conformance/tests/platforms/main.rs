@@ -46,7 +46,7 @@ fn every_system_has_its_fingerprints() {
     );
 }
 
-/// The workload's figures in its usual size.
+/// Runs a workload at its usual size, and returns its event count and check values.
 fn full_size(name: &str) -> (u64, Check) {
     let options = Options::default();
     let report = run(name, SEED, &options, &mut || 0.0).expect("a workload's name");

@@ -5,7 +5,7 @@ use faultline_sim::Fingerprint;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 /// Inputs on which JavaScript's and Rust's number grammars differ, or that are hardest to round.
-const EDGES: &str = "| |1 | 1|0x10|0b1|1_0|1n|inf|Infinity|-Infinity|NaN|\u{661}|-0|1e309|1e-400|\
+const EDGE_CASES: &str = "| |1 | 1|0x10|0b1|1_0|1n|inf|Infinity|-Infinity|NaN|\u{661}|-0|1e309|1e-400|\
     5e-324|2.4703282292062327e-324|2.4703282292062328e-324|2.2250738585072011e-308|\
     1.7976931348623158e308|1.7976931348623159e308|1e99999999999999999999|0.30000000000000004|\
     9007199254740993|9007199254740993.00000000000000000000000001";
@@ -28,7 +28,11 @@ fn the_browser_reads_numbers_as_rust_does() {
         digits.text("next");
         format!("{}e{exponent}", digits.value())
     });
-    let texts = EDGES.split('|').map(str::to_owned).chain(short).chain(long);
+    let texts = EDGE_CASES
+        .split('|')
+        .map(str::to_owned)
+        .chain(short)
+        .chain(long);
     for text in texts {
         let by_rust = text.parse::<f64>().ok().filter(|number| number.is_finite());
         let by_browser = number::read(&text);

@@ -6,7 +6,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, eventually, visit_in_any_browser};
 
 use super::support::course;
-use super::support::lesson::{self, content, go_on, open_panel, time};
+use super::support::lesson::{self, complete_step, content, open_panel, time};
 
 /// Selects the last option of every `select` that has no preselected option.
 const CHOOSE: &str = "
@@ -17,7 +17,7 @@ const CHOOSE: &str = "
     }";
 
 /// Finds the `select` elements that do not show the chosen option.
-const WRONG_CHOOSERS: &str = "
+const FIND_WRONG_SELECTS: &str = "
     const wrong = (list) => {
         if (list.dataset.chosen) return list.value !== list.dataset.chosen;
         const chosen = [...list.options].findIndex((option) => option.hasAttribute('selected'));
@@ -25,8 +25,8 @@ const WRONG_CHOOSERS: &str = "
     };
     return [...document.querySelectorAll('select')].filter(wrong).map((list) => list.outerHTML);";
 
-async fn choosers_are_right(page: &Page) -> Result<()> {
-    let wrong = page.run(WRONG_CHOOSERS).await?;
+async fn assert_selects_show_choice(page: &Page) -> Result<()> {
+    let wrong = page.run(FIND_WRONG_SELECTS).await?;
     ensure!(
         wrong == serde_json::json!([]),
         "they show something else than is chosen: {wrong}"
@@ -35,14 +35,14 @@ async fn choosers_are_right(page: &Page) -> Result<()> {
 }
 
 /// Plays the run, and pauses it again.
-async fn plays(page: &Page) -> Result<()> {
+async fn play_and_pause(page: &Page) -> Result<()> {
     let before = time(page).await?;
     page.click("#press-play").await?;
     lesson::until_changed(page, "[data-time]", &before).await?;
-    if lesson::plays(page).await? {
+    if lesson::is_playing(page).await? {
         page.click("#press-play").await?;
     }
-    lesson::rest(page).await
+    lesson::until_paused(page).await
 }
 
 /// Runs the program that is in the editor.
@@ -63,10 +63,10 @@ async fn runs_a_program(page: &Page) -> Result<()> {
 async fn every_lesson_opens_plays_and_goes_on() -> Result<()> {
     visit_in_any_browser("any-browser", async |page| {
         for address in course::all() {
-            let tried = async {
+            let check_lesson = async {
                 lesson::open(page, &address).await?;
-                plays(page).await?;
-                go_on(page).await?;
+                play_and_pause(page).await?;
+                complete_step(page).await?;
                 // A goal has no panels.
                 loop {
                     page.until("!document.querySelector('#go[aria-busy]')")
@@ -78,7 +78,7 @@ async fn every_lesson_opens_plays_and_goes_on() -> Result<()> {
                     {
                         break;
                     }
-                    go_on(page).await?;
+                    complete_step(page).await?;
                 }
                 // An incident has no panels at any step.
                 if page
@@ -94,8 +94,8 @@ async fn every_lesson_opens_plays_and_goes_on() -> Result<()> {
                 // The page renders again, and must keep the choices.
                 page.run("document.getElementById('press-back').click();")
                     .await?;
-                lesson::frames(page).await?;
-                choosers_are_right(page).await?;
+                lesson::until_painted(page).await?;
+                assert_selects_show_choice(page).await?;
                 if page
                     .run("return document.querySelector('.program') !== null;")
                     .await?
@@ -105,7 +105,7 @@ async fn every_lesson_opens_plays_and_goes_on() -> Result<()> {
                 }
                 anyhow::Ok(())
             };
-            tried.await.context(address.clone())?;
+            check_lesson.await.context(address.clone())?;
         }
         Ok(())
     })

@@ -8,12 +8,13 @@ use faultline_e2e::{Page, visit};
 
 use super::support::clock;
 use super::support::lesson::{self, SHARDING, open_panel};
-use super::support::site::Copy;
+use super::support::site::SiteCopy;
 
-/// Both checks share a copy of the site, which takes seconds to make.
+/// The two checks share one test because they share a copy of the site, which takes seconds to
+/// make.
 #[tokio::test]
 async fn the_page_copes_with_a_sandbox_and_with_a_new_release() -> Result<()> {
-    let site = Copy::new("around")?;
+    let site = SiteCopy::new("around")?;
     fs::write(site.folder().join("host.html"), HOST)?;
     visit("around", site.visit(), async |page| {
         (a_frame_that_runs_no_programs_says_so(page).await).context("in a sandbox")?;
@@ -36,7 +37,8 @@ async fn a_frame_that_runs_no_programs_says_so(page: &Page) -> Result<()> {
     page.assert_clean().await
 }
 
-/// Notes that the page has read the site's start page, which it does to look for a newer version.
+/// A script that records when the page parses the site's start page, which it does to look for a
+/// newer version.
 const WATCH_VERSION_CHECK: &str = "const { parseFromString } = DOMParser.prototype;
     DOMParser.prototype.parseFromString = function (...values) {
         window.hasCheckedVersion = true;
@@ -55,7 +57,10 @@ fn set_version(folder: &Path, version: &str) -> Result<()> {
     Ok(fs::write(start, meta)?)
 }
 
-async fn a_new_release_reloads_the_page_and_keeps_the_run(page: &Page, site: &Copy) -> Result<()> {
+async fn a_new_release_reloads_the_page_and_keeps_the_run(
+    page: &Page,
+    site: &SiteCopy,
+) -> Result<()> {
     set_version(site.folder(), "old")?;
     lesson::open(page, SHARDING).await?;
     lesson::seek(page, 1_050).await?;
@@ -66,7 +71,7 @@ async fn a_new_release_reloads_the_page_and_keeps_the_run(page: &Page, site: &Co
     set_version(site.folder(), "new")?;
     lesson::press_tab(page, "#panel-code").await?;
     page.until("!window.old").await?;
-    lesson::shown(page).await?;
+    lesson::until_shown(page).await?;
     let after = lesson::time(page).await?;
     ensure!(after == before, "it was {before}, now it is {after}");
     // The file is now missing for good, so the page must not keep reloading.

@@ -8,14 +8,14 @@ use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, SHARDING};
 
 const BALANCING: &str = "read/03-balancing/";
-/// Its first figure, which has a slider.
+/// That article's first figure, which has a slider.
 const FIGURE: &str = "#figure-slow";
-const HAS_PROGRAM: &str =
+const HAS_LOADED_SIMULATOR: &str =
     "return performance.getEntriesByType('resource').some(({ name }) => name.endsWith('/app.js'));";
 /// Figures play by themselves only for a reader who does not save data. Removing service workers
 /// stops the site from then storing an offline copy, so the browser can be reused for another
 /// visit.
-const SPENDS_DATA: &str = "delete Navigator.prototype.serviceWorker;
+const ALLOW_AUTOPLAY: &str = "delete Navigator.prototype.serviceWorker;
     Object.defineProperty(NetworkInformation.prototype, 'saveData', {
         get: () => !location.pathname.includes('/read/'),
     });";
@@ -75,7 +75,7 @@ async fn a_goal_is_played_in_its_box(page: &Page) -> Result<()> {
 }
 
 #[tokio::test]
-async fn on_a_phone_it_is_one_click_from_the_steps_and_back() -> Result<()> {
+async fn on_a_phone_the_article_is_one_click_from_the_steps_and_back() -> Result<()> {
     let phone = Visit {
         base: "/course/",
         size: (390, 750),
@@ -94,7 +94,7 @@ async fn on_a_phone_it_is_one_click_from_the_steps_and_back() -> Result<()> {
         ensure!(read(page, ".narrow", "getScreenCTM().a > 0.95").await? == true);
         page.assert_accessible().await?;
         ensure!(
-            page.run(HAS_PROGRAM).await? == false,
+            page.run(HAS_LOADED_SIMULATOR).await? == false,
             "the simulator loaded unasked"
         );
         ensure!(
@@ -115,7 +115,7 @@ async fn on_a_phone_it_is_one_click_from_the_steps_and_back() -> Result<()> {
             .context("the goal")?;
         page.click("#steps").await?;
         page.wait_for("#article").await?;
-        lesson::shown(page).await
+        lesson::until_shown(page).await
     })
     .await
 }
@@ -123,11 +123,11 @@ async fn on_a_phone_it_is_one_click_from_the_steps_and_back() -> Result<()> {
 /// Expects reduced motion to be preferred, and restores that preference at the end.
 async fn a_figure_runs_only_on_the_screen_and_not_with_reduced_motion(page: &Page) -> Result<()> {
     read(page, FIGURE, "scrollIntoView()").await?;
-    lesson::frames(page).await?;
-    lesson::frames(page).await?;
+    lesson::until_painted(page).await?;
+    lesson::until_painted(page).await?;
     ensure!(read(page, FIGURE, "className").await? == "");
     read(page, "#quiz", "scrollIntoView()").await?;
-    lesson::frames(page).await?;
+    lesson::until_painted(page).await?;
     page.prefer(&[("prefers-reduced-motion", "no-preference")])
         .await?;
     read(page, FIGURE, "scrollIntoView()").await?;
@@ -139,11 +139,11 @@ async fn a_figure_runs_only_on_the_screen_and_not_with_reduced_motion(page: &Pag
 
 async fn sliders_run_the_simulation(page: &Page) -> Result<()> {
     let picture = format!("{FIGURE} .picture");
-    let still = read(page, &picture, "ariaLabel").await?;
+    let initial_picture = read(page, &picture, "ariaLabel").await?;
     let height = read(page, "main", "offsetHeight").await?;
     slide(page, &format!("{FIGURE} .setting input"), Key::Home).await?;
     page.wait_for(&format!("{FIGURE}.live")).await?;
-    ensure!(read(page, &picture, "ariaLabel").await? != still);
+    ensure!(read(page, &picture, "ariaLabel").await? != initial_picture);
     ensure!(read(page, "main", "offsetHeight").await? == height);
     page.click(&format!("{FIGURE} .reset")).await?;
 
@@ -155,7 +155,7 @@ async fn sliders_run_the_simulation(page: &Page) -> Result<()> {
         ))
         .await?;
     }
-    ensure!(read(page, &picture, "ariaLabel").await? == still);
+    ensure!(read(page, &picture, "ariaLabel").await? == initial_picture);
 
     let chart = read(page, ".chart .wide", "textContent").await?;
     slide(page, ".chart input", Key::Left).await?;
@@ -173,11 +173,11 @@ async fn a_run_opens_in_the_playground(page: &Page) -> Result<()> {
 #[tokio::test]
 async fn figures_come_alive_and_a_run_opens_in_the_playground() -> Result<()> {
     let reader = Visit {
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     };
     visit("article-figures", reader, async |page| {
-        page.before_load(SPENDS_DATA).await?;
+        page.before_load(ALLOW_AUTOPLAY).await?;
         page.open(BALANCING).await?;
         a_figure_runs_only_on_the_screen_and_not_with_reduced_motion(page)
             .await
@@ -196,13 +196,13 @@ async fn figures_come_alive_and_a_run_opens_in_the_playground() -> Result<()> {
 async fn a_protocol_in_python_plays_too() -> Result<()> {
     visit("article-python", Visit::default(), async |page| {
         page.open("read/47-paxos/").await?;
-        let still = read(page, ".picture", "ariaLabel").await?;
+        let initial_picture = read(page, ".picture", "ariaLabel").await?;
         slide(page, ".time", Key::Home).await?;
         page.wait_for("figure.live").await?;
-        ensure!(read(page, ".picture", "ariaLabel").await? != still);
+        ensure!(read(page, ".picture", "ariaLabel").await? != initial_picture);
         page.click(".picture").await?;
         page.until(&format!(
-            "document.querySelector('.picture').ariaLabel === {still}"
+            "document.querySelector('.picture').ariaLabel === {initial_picture}"
         ))
         .await
     })
@@ -213,17 +213,19 @@ async fn a_protocol_in_python_plays_too() -> Result<()> {
 async fn what_follows_a_question_is_veiled_until_the_reader_answers_or_moves_on() -> Result<()> {
     visit("article-veil", Visit::default(), async |page| {
         page.open(BALANCING).await?;
-        for (asker, answer) in [
+        for (question, answer) in [
             (".question", ".question .wrong input"),
             (".task:has(+ figure)", ".task:has(+ figure) summary"),
         ] {
-            let veil = format!("getComputedStyle(document.querySelector('{asker}'), '::after')");
+            let veil = format!("getComputedStyle(document.querySelector('{question}'), '::after')");
             let is_veiled =
                 format!("({veil}.content !== 'none' && {veil}.visibility === 'visible')");
-            for (place, expected) in [(0.6, true), (0.1, false), (0.6, true)] {
-                let bottom = read(page, asker, "getBoundingClientRect().bottom").await?;
-                page.run(&format!("scrollBy(0, {bottom} - {place} * innerHeight);"))
-                    .await?;
+            for (screen_fraction, expected) in [(0.6, true), (0.1, false), (0.6, true)] {
+                let bottom = read(page, question, "getBoundingClientRect().bottom").await?;
+                page.run(&format!(
+                    "scrollBy(0, {bottom} - {screen_fraction} * innerHeight);"
+                ))
+                .await?;
                 page.until(&format!("{is_veiled} === {expected}")).await?;
             }
             read(page, answer, "click()").await?;
@@ -238,16 +240,16 @@ async fn what_follows_a_question_is_veiled_until_the_reader_answers_or_moves_on(
 }
 
 #[tokio::test]
-async fn it_does_without_the_simulator_and_without_any_script() -> Result<()> {
+async fn an_article_works_without_the_simulator_and_without_any_script() -> Result<()> {
     visit("article-static", Visit::default(), async |page| {
         let block =
             |urls: &[&str]| page.devtools("Network.setBlockedURLs", json!({ "urls": urls }));
         block(&["*/app.js"]).await?;
         page.open(BALANCING).await?;
-        let still = read(page, ".picture", "innerHTML").await?;
+        let initial_picture = read(page, ".picture", "innerHTML").await?;
         page.click(".play").await?;
         page.wait_for_text(".status", "did not load").await?;
-        ensure!(read(page, ".picture", "innerHTML").await? == still);
+        ensure!(read(page, ".picture", "innerHTML").await? == initial_picture);
 
         block(&["*.js"]).await?;
         page.open("read/").await?;

@@ -7,22 +7,22 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::Value;
 
-use super::code::until_written;
+use super::code::until_editor_has;
 use super::support::keyboard::press;
-use super::support::layout::assert_sound;
+use super::support::layout::assert_layout;
 use super::support::{lesson, saved};
 
-const CODE: &str = "faultline.code.31-echo";
+const CODE_KEY: &str = "faultline.code.31-echo";
 const EXERCISE: &str = "#/31-echo?step=empty";
 const SAFARI: &str = "AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15";
 const IOS_CHROME: &str = "AppleWebKit/605.1.15 (KHTML, like Gecko) CriOS/130.0 Safari/604.1";
 const CHROME: &str = "AppleWebKit/537.36 (KHTML, like Gecko) Chrome/130.0 Safari/537.36";
-const GRANTS: &str = "{ persist: async () => true }";
-const REFUSES: &str = "{ persist: async () => false }";
-const THROWS: &str = "{ persist() { throw new TypeError(); } }";
+const PERSIST_GRANTED: &str = "{ persist: async () => true }";
+const PERSIST_REFUSED: &str = "{ persist: async () => false }";
+const PERSIST_THROWS: &str = "{ persist() { throw new TypeError(); } }";
 
 /// From the next load on, the browser has this user agent and `navigator.storage`.
-async fn pose_as(page: &Page, agent: &str, storage: &str) -> Result<()> {
+async fn emulate_browser(page: &Page, agent: &str, storage: &str) -> Result<()> {
     page.before_load(&format!(
         "Object.defineProperties(navigator, {{
             userAgent: {{ value: {agent:?}, configurable: true }},
@@ -32,9 +32,10 @@ async fn pose_as(page: &Page, agent: &str, storage: &str) -> Result<()> {
     .await
 }
 
-/// Loads the home page in such a browser, and says whether it offers a backup.
+/// Loads the home page with this user agent and `navigator.storage`, and returns whether it offers
+/// a backup.
 async fn is_offered_in(page: &Page, agent: &str, storage: &str) -> Result<bool> {
-    pose_as(page, agent, storage).await?;
+    emulate_browser(page, agent, storage).await?;
     page.open("").await?;
     is_offered(page).await
 }
@@ -47,22 +48,23 @@ async fn is_offered(page: &Page) -> Result<bool> {
 
 /// Stores a program, as another tab would.
 async fn store(page: &Page, code: &str) -> Result<()> {
-    let script = format!("localStorage[{CODE:?}] = {code:?}; dispatchEvent(new Event('storage'));");
+    let script =
+        format!("localStorage[{CODE_KEY:?}] = {code:?}; dispatchEvent(new Event('storage'));");
     page.run(&script).await.map(drop)
 }
 
 #[tokio::test]
 async fn webkit_without_persistence_offers_a_backup_of_new_work() -> Result<()> {
     visit("backup-offer", Visit::default(), async |page| {
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         save_the_first_work(page).await.context("the first work")?;
         ensure!(
-            !is_offered_in(page, SAFARI, THROWS).await?,
+            !is_offered_in(page, SAFARI, PERSIST_THROWS).await?,
             "nothing is new"
         );
         store(page, "x = 2").await?;
         ensure!(is_offered(page).await?, "the backup lacks the new program");
-        for (agent, storage) in [(SAFARI, GRANTS), (CHROME, REFUSES)] {
+        for (agent, storage) in [(SAFARI, PERSIST_GRANTED), (CHROME, PERSIST_REFUSED)] {
             let is_offered = is_offered_in(page, agent, storage).await?;
             ensure!(!is_offered, "the work is safe in {agent}: {storage}");
         }
@@ -75,17 +77,17 @@ async fn save_the_first_work(page: &Page) -> Result<()> {
     let is_offered = is_offered_in(page, IOS_CHROME, "undefined").await?;
     ensure!(!is_offered, "there is no work yet");
     store(page, "x = 1").await?;
-    let (_, backup) = saved::by(page, "#backup-now").await?;
-    ensure!(serde_json::from_str::<Value>(&backup)?["storage"][CODE] == "x = 1");
+    let (_, backup) = saved::download_by_clicking(page, "#backup-now").await?;
+    ensure!(serde_json::from_str::<Value>(&backup)?["storage"][CODE_KEY] == "x = 1");
     page.wait_for("#app:not(:has(#backup-offer))").await?;
     page.wait_for_text("#backup-saved", "To restore it").await?;
     Ok(())
 }
 
 async fn decline_in_a_lesson(page: &Page) -> Result<()> {
-    pose_as(page, SAFARI, REFUSES).await?;
+    emulate_browser(page, SAFARI, PERSIST_REFUSED).await?;
     lesson::open(page, lesson::SHARDING).await?;
-    assert_sound(page, "#backup-offer", false, "above a lesson").await?;
+    assert_layout(page, "#backup-offer", false, "above a lesson").await?;
     page.run("Element.prototype.requestFullscreen = async () => {};")
         .await?;
     press(page, ['f']).await?;
@@ -124,18 +126,18 @@ async fn save_above_the_editor(page: &Page) -> Result<String> {
         const offer = box('#backup-offer');
         return scrollY > 0 && offer.top > -1 && offer.bottom <= box('.code-body').top + 1;
     })()";
-    saved::catch(page).await?;
-    pose_as(page, SAFARI, REFUSES).await?;
-    page.before_load(&format!("localStorage[{CODE:?}] = 'mine = 1';"))
+    saved::intercept_downloads(page).await?;
+    emulate_browser(page, SAFARI, PERSIST_REFUSED).await?;
+    page.before_load(&format!("localStorage[{CODE_KEY:?}] = 'mine = 1';"))
         .await?;
     lesson::open(page, EXERCISE).await?;
     page.wait_for("#code-own").await?;
     page.until(OFFER_STAYS).await?;
 
-    until_written(page, "class Echo").await?;
+    until_editor_has(page, "class Echo").await?;
     page.run("document.querySelector('.code-body').scrollIntoView();")
         .await?;
-    let (_, backup) = saved::by(page, "#backup-now").await?;
+    let (_, backup) = saved::download_by_clicking(page, "#backup-now").await?;
     editor_stays_with_focus_on(page, "#backup-later").await?;
     page.click("#backup-later").await?;
     editor_stays_with_focus_on(page, "#main").await?;
@@ -155,13 +157,13 @@ async fn editor_stays_with_focus_on(page: &Page, focused: &str) -> Result<()> {
 }
 
 async fn restore(page: &Page, backup: &Path) -> Result<()> {
-    pose_as(page, SAFARI, REFUSES).await?;
+    emulate_browser(page, SAFARI, PERSIST_REFUSED).await?;
     lesson::open(page, EXERCISE).await?;
     page.click("#more summary").await?;
     page.click("#backup").await?;
     let field = page.wait_for("#open-progress").await?;
     field.send_keys(&backup.to_string_lossy()).await?;
-    until_written(page, "mine = 1").await?;
+    until_editor_has(page, "mine = 1").await?;
     page.wait_for_text("#code-said", "not on the stage yet")
         .await?;
     page.wait_for("#more:not([open])").await?;

@@ -7,7 +7,7 @@ use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
 use super::support::course::{self, COURSE};
-use super::support::layout::assert_sound;
+use super::support::layout::assert_layout;
 use super::support::lesson::{self, SHARDING};
 
 const LAPTOP: (u32, u32) = (1366, 680);
@@ -17,7 +17,7 @@ const SMALL_PHONE: (u32, u32) = (360, 640);
 fn newcomer(size: (u32, u32)) -> Visit {
     Visit {
         size,
-        still: true,
+        reduced_motion: true,
         has_tools: false,
         ..Visit::default()
     }
@@ -27,7 +27,8 @@ fn newcomer(size: (u32, u32)) -> Visit {
 async fn a_newcomer_sees_only_the_controls_that_a_step_needs() -> Result<()> {
     visit("calm", newcomer(LAPTOP), async |page| {
         lesson::open(page, SHARDING).await?;
-        (the_tools_wait_behind_one_button_that_remembers(page).await).context("the tools")?;
+        (one_button_shows_the_tools_and_the_choice_is_remembered(page).await)
+            .context("the tools")?;
         (a_decision_shows_its_answers_but_no_idle_button(page).await).context("a decision")?;
         (a_goal_shows_its_checklist_and_its_moves(page).await).context("a goal on a phone")
     })
@@ -42,12 +43,12 @@ async fn controls(page: &Page) -> Result<Vec<String>> {
     serde_json::from_value(page.run(script).await?).context("a list of ids")
 }
 
-async fn the_tools_wait_behind_one_button_that_remembers(page: &Page) -> Result<()> {
+async fn one_button_shows_the_tools_and_the_choice_is_remembered(page: &Page) -> Result<()> {
     assert_eq!(
         controls(page).await?.join(" "),
         "title hash-playground article more-toggle go jump press-play tools"
     );
-    assert_sound(page, "body", false, "without the tools").await?;
+    assert_layout(page, "body", false, "without the tools").await?;
     page.assert_accessible().await?;
 
     page.click("#more-toggle").await?;
@@ -142,7 +143,7 @@ async fn a_goal_shows_its_checklist_and_its_moves(page: &Page) -> Result<()> {
     page.wait_for("#goal-help:not([open])").await.map(drop)
 }
 
-/// The three lessons have every kind of step between them; a full sweep takes all the others too.
+/// Checks three lessons that have every kind of step between them. A full sweep checks all lessons.
 #[tokio::test]
 async fn every_step_fits_a_phone() -> Result<()> {
     visit("calm-phone", newcomer(SMALL_PHONE), async |page| {
@@ -150,43 +151,47 @@ async fn every_step_fits_a_phone() -> Result<()> {
         page.devtools("Emulation.setTouchEmulationEnabled", touch)
             .await?;
         lesson::open(page, SHARDING).await?;
-        assert_sound(page, "body", true, "on a small phone").await?;
+        assert_layout(page, "body", true, "on a small phone").await?;
         page.assert_accessible().await?;
         (a_step_that_does_not_fit_is_noticed(page).await).context("testing the check")?;
 
         // Each step starts at the phone size at which the previous one ended, which saves a resize.
         let mut phone = SMALL_PHONE;
         let mut other = PHONE;
-        let mut misfits = BTreeSet::new();
+        let mut failing_steps = BTreeSet::new();
         for address in course::changed_and(&["10-breaker", "13-hash", "91-table-errors"]) {
             for step in &COURSE.lesson(&address[2..]).context("a lesson")?.steps {
                 let address = format!("{address}?step={}", step.id);
                 open_step(page, &address).await?;
-                let first = (phone.0, fit_faults(page).await?);
+                let first = (phone.0, fit_problems(page).await?);
                 (phone, other) = (other, phone);
                 page.resize(phone.0, phone.1).await?;
-                lesson::frames(page).await?;
-                for (width, faults) in [first, (phone.0, fit_faults(page).await?)] {
-                    for fault in faults {
-                        // A full sweep takes many minutes, so each fault is shown at once.
-                        eprintln!("{address} at {width} px: {fault}");
-                        misfits.insert(address.clone());
+                lesson::until_painted(page).await?;
+                for (width, problems) in [first, (phone.0, fit_problems(page).await?)] {
+                    for problem in problems {
+                        // A full sweep takes many minutes, so each problem is printed at once.
+                        eprintln!("{address} at {width} px: {problem}");
+                        failing_steps.insert(address.clone());
                     }
                 }
             }
         }
-        ensure!(misfits.is_empty(), "these do not fit: {misfits:?}");
+        ensure!(
+            failing_steps.is_empty(),
+            "these do not fit: {failing_steps:?}"
+        );
         Ok(())
     })
     .await
 }
 
-async fn fit_faults(page: &Page) -> Result<Vec<String>> {
+async fn fit_problems(page: &Page) -> Result<Vec<String>> {
     let script = format!("{} return fitFaults();", include_str!("support/fit.js"));
     serde_json::from_value(page.run(&script).await?).context("a list of faults")
 }
 
-/// Unlike [`lesson::follow`], it does not wait for a painted stage, which a post-mortem lacks.
+/// Opens a step. Unlike [`lesson::follow`], this does not wait for a painted stage, which a
+/// post-mortem lacks.
 async fn open_step(page: &Page, address: &str) -> Result<()> {
     let leave =
         format!("window.oldStage = document.getElementById('stage'); location.hash = {address:?};");
@@ -196,7 +201,7 @@ async fn open_step(page: &Page, address: &str) -> Result<()> {
         && document.querySelector('#app:has(#stage):not(:has([aria-busy], #waiting))')",
     )
     .await?;
-    lesson::rest(page).await
+    lesson::until_paused(page).await
 }
 
 async fn a_step_that_does_not_fit_is_noticed(page: &Page) -> Result<()> {
@@ -211,9 +216,9 @@ async fn a_step_that_does_not_fit_is_noticed(page: &Page) -> Result<()> {
             "document.querySelector('.go').style.cssText = {style:?};"
         ))
         .await?;
-        lesson::frames(page).await?;
-        let faults = fit_faults(page).await?.join("\n");
-        ensure!(faults.contains(expected), "{style}: {faults}");
+        lesson::until_painted(page).await?;
+        let problems = fit_problems(page).await?.join("\n");
+        ensure!(problems.contains(expected), "{style}: {problems}");
     }
     Ok(())
 }

@@ -5,20 +5,17 @@ use faultline_e2e::visit;
 
 use super::support::{self, keyboard, layout, lesson, pixels};
 
-/// Visits a page of this content, which must fail with `complaint`.
-async fn must_fail(name: &str, body: &str, complaint: &str) -> Result<()> {
+/// Visits a page of this content, which must fail with `message`.
+async fn must_fail(name: &str, body: &str, message: &str) -> Result<()> {
     let canary = support::canary::page(name, body)?;
     let result = visit(name, canary, async |page| {
         page.wait_for("h1").await?;
-        lesson::frames(page).await
+        lesson::until_painted(page).await
     })
     .await;
     let error = result.err().context("a broken page passed")?;
     let text = format!("{error:#}");
-    ensure!(
-        text.contains(complaint),
-        "expected {complaint:?} in: {text}"
-    );
+    ensure!(text.contains(message), "expected {message:?} in: {text}");
     Ok(())
 }
 
@@ -55,7 +52,7 @@ async fn a_covered_button_cannot_be_clicked() -> Result<()> {
 
 /// A page that reloads itself many times in a row, after varying delays, and only then shows a
 /// button.
-const RESTLESS: &str = "<script>
+const RELOADING_PAGE: &str = "<script>
     const left = Number(sessionStorage.left ?? 0);
     sessionStorage.left = Math.max(left - 1, 0);
     if (left) setTimeout(() => location.reload(), (left * 7) % 40);
@@ -64,7 +61,7 @@ const RESTLESS: &str = "<script>
 
 #[tokio::test]
 async fn every_wait_survives_a_page_that_is_being_replaced() -> Result<()> {
-    let canary = support::canary::page("canary-reload", RESTLESS)?;
+    let canary = support::canary::page("canary-reload", RELOADING_PAGE)?;
     visit("canary-reload", canary, async |page| {
         let disturb = "sessionStorage.left = 8;
             document.getElementById('calm').remove();
@@ -117,7 +114,7 @@ async fn an_inaccessible_element_is_seen() -> Result<()> {
     .await
 }
 
-/// Pieces of a page with one layout fault each, and the expected complaint.
+/// Pieces of a page with one layout problem each, and the expected message.
 const BAD_LAYOUT: [(&str, &str); 8] = [
     ("<div style='width:3000px'>wide</div>", "of which 1280 fit"),
     (
@@ -148,23 +145,23 @@ const BAD_LAYOUT: [(&str, &str); 8] = [
 ];
 
 #[tokio::test]
-async fn faults_of_layout_are_seen() -> Result<()> {
+async fn layout_problems_are_seen() -> Result<()> {
     let good = "<p>Fine, with a <a href=#x>link</a>.</p><button style='padding:1em'>Yes</button>";
     visit(
         "canary-layout",
         support::canary::page("canary-layout", good)?,
         async |page| {
-            let faults = layout::faults(page, "body", true).await?;
-            ensure!(faults.is_empty(), "a good page: {faults:?}");
-            for (body, complaint) in BAD_LAYOUT {
+            let problems = layout::problems(page, "body", true).await?;
+            ensure!(problems.is_empty(), "a good page: {problems:?}");
+            for (body, message) in BAD_LAYOUT {
                 page.run(&format!(
                     "document.querySelector('main').innerHTML = {body:?};"
                 ))
                 .await?;
-                let faults = layout::faults(page, "body", false).await?;
+                let problems = layout::problems(page, "body", false).await?;
                 ensure!(
-                    faults.len() == 1 && faults[0].contains(complaint),
-                    "{body} should give {complaint:?}, but gives {faults:?}"
+                    problems.len() == 1 && problems[0].contains(message),
+                    "{body} should give {message:?}, but gives {problems:?}"
                 );
             }
             Ok(())
@@ -194,7 +191,7 @@ async fn a_blank_canvas_and_a_hidden_focus_are_seen() -> Result<()> {
             .await?;
             for (canvas, painted) in [("#none", false), ("#plain", false), ("#drawn", true)] {
                 ensure!(
-                    pixels::painted(page, canvas).await? == painted,
+                    pixels::is_painted(page, canvas).await? == painted,
                     "{canvas} is taken for {}",
                     if painted { "blank" } else { "painted" }
                 );
@@ -218,9 +215,11 @@ async fn a_blank_canvas_and_a_hidden_focus_are_seen() -> Result<()> {
             .await?;
             let far = keyboard::focus(page).await?;
             ensure!(
-                far.faults.iter().any(|fault| fault.contains("outside")),
+                far.problems
+                    .iter()
+                    .any(|problem| problem.contains("outside")),
                 "a focus out of sight gives {:?}",
-                far.faults
+                far.problems
             );
             Ok(())
         },

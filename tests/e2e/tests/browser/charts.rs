@@ -12,29 +12,29 @@ use super::support::{pixels, saved};
 #[tokio::test]
 async fn a_run_is_charted_as_the_command_line_measures_it() -> Result<()> {
     // Smooth scrolling would move an element away from a click.
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("charts", still, async |page| {
-        saved::catch(page).await?;
+    visit("charts", reduced_motion, async |page| {
+        saved::intercept_downloads(page).await?;
         lesson::open(page, SHARDING).await?;
         lesson::seek_to_end(page).await?;
         open_panel(page, "#tab-charts").await?;
         page.wait_for("#chart-metric").await?;
-        measured(page).await?;
-        (the_table_is_the_file_is_the_command_line(page).await).context("the table")?;
+        until_measured(page).await?;
+        (the_table_the_file_and_the_command_line_agree(page).await).context("the table")?;
         (a_change_is_measured_from_there_on(page).await).context("a change")?;
         (the_chart_is_read_by_keyboard_and_leads_into_the_run(page).await).context("the chart")?;
         page.run("document.activeElement.blur()").await?;
         lesson::seek_to_end(page).await?;
-        (many(page, "move_ms", async |_| Ok(())).await).context("many runs")
+        (check_many_runs(page, "move_ms", async |_| Ok(())).await).context("many runs")
     })
     .await
 }
 
 /// Waits until everything is measured.
-async fn measured(page: &Page) -> Result<()> {
+async fn until_measured(page: &Page) -> Result<()> {
     let is_done = "document.querySelector('.charts-progress').textContent === ''";
     page.until(is_done).await.context("never measured")
 }
@@ -67,9 +67,9 @@ fn cells(line: &str) -> Vec<&str> {
     line.split(',').collect()
 }
 
-async fn the_table_is_the_file_is_the_command_line(page: &Page) -> Result<()> {
+async fn the_table_the_file_and_the_command_line_agree(page: &Page) -> Result<()> {
     eventually(async || {
-        ensure!(pixels::painted(page, ".plot canvas").await?, "no chart");
+        ensure!(pixels::is_painted(page, ".plot canvas").await?, "no chart");
         Ok(())
     })
     .await?;
@@ -79,7 +79,7 @@ async fn the_table_is_the_file_is_the_command_line(page: &Page) -> Result<()> {
     page.wait_for("#chart-table").await?;
     page.assert_accessible().await?;
 
-    let (name, file) = saved::by(page, "#chart-csv").await?;
+    let (name, file) = saved::download_by_clicking(page, "#chart-csv").await?;
     ensure!(name == "faultline-sharding-seed42-over-time.csv", "{name}");
     let lines: Vec<Vec<&str>> = file.lines().map(cells).collect();
     let column = lines[0].iter().position(|head| *head == "keys_misplaced");
@@ -96,17 +96,17 @@ async fn the_table_is_the_file_is_the_command_line(page: &Page) -> Result<()> {
             seconds.into_iter().chain(numbers).collect()
         })
         .collect();
-    let shown = eventually(async || {
-        let shown = table(page).await?;
+    let displayed = eventually(async || {
+        let displayed = table(page).await?;
         ensure!(
-            shown[1..] == from_file,
-            "shown {shown:?}\nfile {from_file:?}"
+            displayed[1..] == from_file,
+            "shown {displayed:?}\nfile {from_file:?}"
         );
-        Ok(shown)
+        Ok(displayed)
     })
     .await?;
-    let moves = shown[1..].iter().any(|row| row[1] != shown[1][1]);
-    ensure!(moves && shown.len() > 100, "there is nothing to see");
+    let varies = displayed[1..].iter().any(|row| row[1] != displayed[1][1]);
+    ensure!(varies && displayed.len() > 100, "there is nothing to see");
 
     let every = format!("{}ms", lines[3][0]);
     let link = link(page).await?;
@@ -121,25 +121,25 @@ async fn the_table_is_the_file_is_the_command_line(page: &Page) -> Result<()> {
 /// Expects the table to be open. Undoes its change at the end.
 async fn a_change_is_measured_from_there_on(page: &Page) -> Result<()> {
     let before = table(page).await?;
-    let commands = lesson::done(page).await?;
+    let commands = lesson::timeline_commands(page).await?;
     // Without the node that joins, its keys are where they were.
     page.click(".mark-group").await?;
     page.run("document.querySelector(\".mark[aria-label^='add']\").focus()")
         .await?;
     press(page, [Key::Delete.into()]).await?;
-    measured(page).await?;
+    until_measured(page).await?;
     eventually(async || {
         ensure!(table(page).await? != before, "the table stays as it was");
         Ok(())
     })
     .await?;
     page.click("#undo").await?;
-    lesson::comes_to(page, &commands).await
+    lesson::until_commands_are(page, &commands).await
 }
 
 async fn the_chart_is_read_by_keyboard_and_leads_into_the_run(page: &Page) -> Result<()> {
     page.click("#as-chart").await?;
-    measured(page).await?;
+    until_measured(page).await?;
     tab_to(page, "#chart").await?;
     press(
         page,
@@ -147,25 +147,25 @@ async fn the_chart_is_read_by_keyboard_and_leads_into_the_run(page: &Page) -> Re
     )
     .await?;
     let value = "return document.getElementById('chart').getAttribute('aria-valuetext');";
-    let read = page.run(value).await?;
-    let read = read.as_str().context("a text")?.to_owned();
-    ensure!(read.contains("Modulo hashing: "), "{read}");
-    let shown = page.text(".plot-reading").await?;
-    let seconds = read.split(' ').next().unwrap_or_default().to_owned();
+    let value_text = page.run(value).await?;
+    let value_text = value_text.as_str().context("a text")?.to_owned();
+    ensure!(value_text.contains("Modulo hashing: "), "{value_text}");
+    let displayed = page.text(".plot-reading").await?;
+    let seconds = value_text.split(' ').next().unwrap_or_default().to_owned();
     ensure!(
-        shown.starts_with(&format!("{seconds} s")),
-        "{shown} is not {read}"
+        displayed.starts_with(&format!("{seconds} s")),
+        "{displayed} is not {value_text}"
     );
     press(page, [Key::Enter.into()]).await?;
-    let wanted: f64 = seconds.parse().context("seconds")?;
-    page.wait_for_text("[data-time]", &format!("{wanted:.0}"))
+    let expected: f64 = seconds.parse().context("seconds")?;
+    page.wait_for_text("[data-time]", &format!("{expected:.0}"))
         .await?;
     Ok(())
 }
 
 /// Asks for twenty runs of a metric, checks them against the command line's, and follows the link
 /// to the largest. `meanwhile` is called as soon as they are running.
-pub(super) async fn many(
+pub(super) async fn check_many_runs(
     page: &Page,
     metric: &str,
     meanwhile: impl AsyncFnOnce(&Page) -> Result<()>,
@@ -182,24 +182,24 @@ pub(super) async fn many(
         .await?;
     page.assert_accessible().await?;
     eventually(async || {
-        let is_painted = pixels::painted(page, ".histograms canvas").await?;
+        let is_painted = pixels::is_painted(page, ".histograms canvas").await?;
         ensure!(is_painted, "no histogram");
         Ok(())
     })
     .await?;
-    let shown = page
+    let displayed = page
         .run(
             "return [...document.querySelectorAll('#many-table tbody tr')].map((row) =>
                 [...row.cells].map((cell) => cell.firstChild.textContent.trim()));",
         )
         .await?;
-    let shown: Vec<Vec<String>> = serde_json::from_value(shown)?;
+    let displayed: Vec<Vec<String>> = serde_json::from_value(displayed)?;
 
     // Save the run as a file, since replaying a link uses only one seed.
     let (_, file) = {
         page.run("document.activeElement.blur()").await?;
         press(page, ['s']).await?;
-        saved::by(page, "#save-run").await?
+        saved::download_by_clicking(page, "#save-run").await?
     };
     let name = format!("faultline-{}-{metric}.json", std::process::id());
     let path = std::env::temp_dir().join(name);
@@ -209,23 +209,23 @@ pub(super) async fn many(
     std::fs::remove_file(&*path)?;
     let native: Value = serde_json::from_str(&native)?;
     let panes = native["panes"].as_array().context("panes")?;
-    ensure!(panes.len() == shown.len(), "{} panes", panes.len());
-    for (row, pane) in shown.iter().zip(panes) {
+    ensure!(panes.len() == displayed.len(), "{} panes", panes.len());
+    for (row, pane) in displayed.iter().zip(panes) {
         let summary = &pane["metrics"][metric];
         let names = ["mean", "standard_deviation", "min", "p50", "p95", "max"];
         for (cell, name) in row[1..].iter().zip(names) {
             let value: f64 = cell.parse().with_context(|| format!("{name} is {cell}"))?;
-            let wanted = summary[name].as_f64().context("a number")?;
+            let expected = summary[name].as_f64().context("a number")?;
             ensure!(
-                (value - wanted).abs() < 0.000_51,
-                "{name}: {value}, not {wanted}"
+                (value - expected).abs() < 0.000_51,
+                "{name}: {value}, not {expected}"
             );
         }
     }
     press(page, [Key::Escape.into()]).await?;
 
     let seed = page.text("#many-table tbody td:last-child a").await?;
-    lesson::leave(page, page.click("#many-table tbody td:last-child a")).await?;
+    lesson::navigate_by(page, page.click("#many-table tbody td:last-child a")).await?;
     open_panel(page, "#panel-settings").await?;
     page.wait_for("#seed").await?;
     let opened = page

@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 use super::charts;
 use super::link::replay;
 use super::support::clock;
-use super::support::keyboard::{Key, is_on, press, tab_to};
+use super::support::keyboard::{Key, has_focus, press, tab_to};
 use super::support::lesson::{self, metric, open_panel};
-use super::support::run::shared;
+use super::support::run::copy_share_link;
 use super::support::saved;
 
 /// The lessons in which a hash and a policy are written.
@@ -18,14 +18,14 @@ pub const HASH: &str = "#/13-hash";
 const POLICY: &str = "#/14-policy";
 /// The lesson in which the first data centre is built, at the step that reveals its program.
 const SERVER: &str = "#/20-one-server?step=machines";
-const ROOMY: Visit = Visit {
+const LARGE_SCREEN: Visit = Visit {
     folder: None,
     base: "/",
     size: (1440, 900),
     dark: false,
-    still: false,
+    reduced_motion: false,
     at_start: false,
-    keeps: false,
+    stores_offline_copy: false,
     has_tools: true,
 };
 /// The learner's own hash, which spreads the keys differently from the starter.
@@ -35,7 +35,7 @@ const EDITOR_TIMER_MS: u32 = 2_000;
 
 /// Holds back requests to the workers until `sendOrders()` is called, so that their work cannot
 /// finish.
-const HOLD_ORDERS: &str = "const { postMessage } = Worker.prototype;
+const HOLD_WORKER_REQUESTS: &str = "const { postMessage } = Worker.prototype;
     window.orders = [];
     Worker.prototype.postMessage = function (...values) {
         orders.push(() => postMessage.apply(this, values));
@@ -46,7 +46,7 @@ const HOLD_ORDERS: &str = "const { postMessage } = Worker.prototype;
     };";
 
 /// The text in the editor.
-pub async fn written(page: &Page) -> Result<String> {
+pub async fn editor_text(page: &Page) -> Result<String> {
     let script = "const root = document.getElementById('code-editor')?.shadowRoot;
         const lines = root ? [...root.querySelectorAll('.cm-line')] : [];
         return lines.map((line) => line.textContent).join('\\n');";
@@ -60,19 +60,19 @@ pub async fn written(page: &Page) -> Result<String> {
 
 /// Moves the pointer over the plain text area, if it is still there, so that the editor replaces it
 /// at once.
-async fn summon_editor(page: &Page) -> Result<()> {
+async fn trigger_editor_load(page: &Page) -> Result<()> {
     let script = "document.getElementById('code-text')
         ?.dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));";
     page.run(script).await.map(drop)
 }
 
 /// Waits until the editor is there, with some words in it.
-pub async fn until_written(page: &Page, words: &str) -> Result<()> {
-    summon_editor(page).await?;
+pub async fn until_editor_has(page: &Page, expected_text: &str) -> Result<()> {
+    trigger_editor_load(page).await?;
     eventually(async || {
-        let found = written(page).await?;
+        let found = editor_text(page).await?;
         ensure!(
-            !found.is_empty() && found.contains(words),
+            !found.is_empty() && found.contains(expected_text),
             "the editor has {found:?}"
         );
         Ok(())
@@ -82,19 +82,19 @@ pub async fn until_written(page: &Page, words: &str) -> Result<()> {
 
 /// Types a program over the one in the editor, as a person does.
 pub async fn write(page: &Page, program: &str) -> Result<()> {
-    until_written(page, "").await?;
+    until_editor_has(page, "").await?;
     page.run(
         "document.getElementById('code-editor').shadowRoot.querySelector('.cm-content').focus();",
     )
     .await?;
-    write_here(page, program).await
+    type_in_focused_editor(page, program).await
 }
 
 /// Pastes a program over the one in the editor, which would indent typed lines by itself.
 pub async fn paste(page: &Page, program: &str) -> Result<()> {
     let content =
         "document.getElementById('code-editor')?.shadowRoot?.querySelector('.cm-content')";
-    summon_editor(page).await?;
+    trigger_editor_load(page).await?;
     page.until(content).await?;
     page.run(&format!("{content}.focus();")).await?;
     with_control(page, 'a').await?;
@@ -125,10 +125,10 @@ pub async fn run_by_keys(page: &Page) -> Result<()> {
 }
 
 /// Types a program over the one in the editor that has the focus.
-async fn write_here(page: &Page, program: &str) -> Result<()> {
+async fn type_in_focused_editor(page: &Page, program: &str) -> Result<()> {
     with_control(page, 'a').await?;
     press(page, program.chars()).await?;
-    let found = written(page).await?;
+    let found = editor_text(page).await?;
     ensure!(found == program, "typed {program:?}, there is {found:?}");
     Ok(())
 }
@@ -139,12 +139,12 @@ async fn status(page: &Page) -> Result<String> {
 }
 
 /// Waits until the tab's status message contains some words.
-pub async fn until_said(page: &Page, words: &str) -> Result<()> {
+pub async fn until_status_has(page: &Page, expected_text: &str) -> Result<()> {
     eventually(async || {
         let status = status(page).await?;
         ensure!(
-            status.contains(words),
-            "it should say {words:?}, but says {status:?}"
+            status.contains(expected_text),
+            "it should say {expected_text:?}, but says {status:?}"
         );
         Ok(())
     })
@@ -186,11 +186,11 @@ async fn open_hash(page: &Page, address: &str) -> Result<Vec<String>> {
 async fn run(page: &Page, program: &str) -> Result<()> {
     paste(page, program).await?;
     page.click("#code-run").await?;
-    until_said(page, "Ran in").await
+    until_status_has(page, "Ran in").await
 }
 
 /// The page's timers are held, so only the pointer can have made the editor load.
-async fn the_editor_loads_as_soon_as_the_pointer_comes(page: &Page) -> Result<()> {
+async fn the_editor_loads_as_soon_as_the_pointer_is_over_it(page: &Page) -> Result<()> {
     page.wait_for("#code-text").await?;
     let script = "const scripts = () => document.querySelectorAll('#code-editor-script').length;
         const field = document.getElementById('code-text'), counts = [scripts()];
@@ -203,21 +203,21 @@ async fn the_editor_loads_as_soon_as_the_pointer_comes(page: &Page) -> Result<()
     let counts = page.run(script).await?;
     ensure!(counts == json!([0, 1, 1]), "scripts: {counts}");
     clock::release_timers(page).await?;
-    until_written(page, "").await
+    until_editor_has(page, "").await
 }
 
 async fn an_error_is_reported_with_its_line_and_nothing_is_lost(page: &Page) -> Result<()> {
     let before = figures(page).await?;
     let program = "def hash(key): return key.nosuch";
     tab_to(page, "#code-editor").await?;
-    write_here(page, program).await?;
+    type_in_focused_editor(page, program).await?;
     run_by_keys(page).await?;
-    until_said(page, "Line 1, column 23: AttributeError: 'str' object").await?;
+    until_status_has(page, "Line 1, column 23: AttributeError: 'str' object").await?;
     ensure!(figures(page).await? == before, "the run has changed");
-    ensure!(written(page).await? == program, "the text has changed");
+    ensure!(editor_text(page).await? == program, "the text has changed");
     // The error stays after the editor has checked the text, which finds nothing wrong.
     clock::after_timers(page, 1_000).await?;
-    until_said(page, "has no attribute 'nosuch'").await?;
+    until_status_has(page, "has no attribute 'nosuch'").await?;
     page.assert_accessible().await?;
 
     // The error is in a live region, and the editor keeps the focus.
@@ -229,7 +229,7 @@ async fn an_error_is_reported_with_its_line_and_nothing_is_lost(page: &Page) -> 
     press(page, ['x', Key::Backspace.into()]).await?;
     // F8 selects the error, so the next key replaces it.
     press(page, [Key::Home.into(), Key::F8.into(), 'z']).await?;
-    let found = written(page).await?;
+    let found = editor_text(page).await?;
     ensure!(
         found == "def hash(key): return z",
         "F8 does not select what is wrong: {found:?}"
@@ -240,22 +240,25 @@ async fn an_error_is_reported_with_its_line_and_nothing_is_lost(page: &Page) -> 
 async fn a_run_changes_the_figures_and_the_picture(page: &Page) -> Result<()> {
     let before = figures(page).await?;
     let pictures = lesson::moment(page).await?.pictures;
-    write_here(page, OWN_HASH).await?;
+    type_in_focused_editor(page, OWN_HASH).await?;
     run_by_keys(page).await?;
-    until_said(page, "Ran in").await?;
+    until_status_has(page, "Ran in").await?;
     ensure!(figures(page).await? != before, "the figures stay");
     let moment = lesson::moment(page).await?;
     ensure!(moment.pictures != pictures, "the picture stays");
     // Tab indents; after Escape it moves on.
     press(page, [Key::Escape.into(), Key::Tab.into()]).await?;
-    ensure!(!is_on(page, "#code-editor").await?, "the focus is trapped");
+    ensure!(
+        !has_focus(page, "#code-editor").await?,
+        "the focus is trapped"
+    );
     page.assert_accessible().await
 }
 
 /// Shares the run, and returns the link's fragment.
 async fn the_command_line_replays_the_link(page: &Page) -> Result<String> {
     let fingerprint = lesson::fingerprint(page).await?;
-    let link = shared(page).await?;
+    let link = copy_share_link(page).await?;
     press(page, [Key::Escape.into()]).await?;
     let native = replay(&link)?;
     ensure!(
@@ -268,24 +271,24 @@ async fn the_command_line_replays_the_link(page: &Page) -> Result<String> {
 
 /// Neither Reset nor closing the page loses the learner's program, and the program that is shown is
 /// the one that runs.
-async fn nothing_takes_the_program_away(page: &Page) -> Result<()> {
-    let own = figures(page).await?;
+async fn the_program_survives_reset_and_reload(page: &Page) -> Result<()> {
+    let own_figures = figures(page).await?;
     page.click("#code-reset").await?;
-    until_written(page, "return len(key)\n").await?;
+    until_editor_has(page, "return len(key)\n").await?;
     open_hash(page, HASH).await?;
-    until_written(page, "").await?;
+    until_editor_has(page, "").await?;
     let list = page.wait_for("#code-load").await?;
     list.select_by_label("Your latest code").await?;
-    until_written(page, OWN_HASH).await?;
+    until_editor_has(page, OWN_HASH).await?;
     page.click("#code-run").await?;
-    until_said(page, "Ran in").await?;
-    ensure!(figures(page).await? == own, "other figures");
+    until_status_has(page, "Ran in").await?;
+    ensure!(figures(page).await? == own_figures, "other figures");
     Ok(())
 }
 
 /// The editor replaces a plain text area, in which somebody may be typing. Expects the page's
 /// timers to be held.
-async fn writing_goes_on_when_the_editor_comes(page: &Page) -> Result<()> {
+async fn typing_continues_when_the_editor_loads(page: &Page) -> Result<()> {
     page.wait_for("#code-text").await?;
     let start = "const field = document.getElementById('code-text');
         field.focus();
@@ -300,9 +303,9 @@ async fn writing_goes_on_when_the_editor_comes(page: &Page) -> Result<()> {
     clock::release_timers(page).await?;
     page.until("document.getElementById('code-editor').shadowRoot")
         .await?;
-    until_written(page, "# a").await?;
+    until_editor_has(page, "# a").await?;
     press(page, "b ".chars()).await?;
-    until_written(page, "# ab ").await
+    until_editor_has(page, "# ab ").await
 }
 
 async fn a_long_program_is_stopped_while_the_page_answers(page: &Page) -> Result<()> {
@@ -314,8 +317,8 @@ async fn a_long_program_is_stopped_while_the_page_answers(page: &Page) -> Result
     assert_responsive(page, "document.querySelector('#code-said progress')").await?;
     page.run("document.getElementById('code-stop').click()")
         .await?;
-    until_said(page, "Stopped.").await?;
-    ensure!(written(page).await? == program, "the text has changed");
+    until_status_has(page, "Stopped.").await?;
+    ensure!(editor_text(page).await? == program, "the text has changed");
     // The next run works.
     run(page, "def hash(key): return 7").await?;
     let keys = metric(page, "yours", "node.D.keys").await?;
@@ -324,16 +327,16 @@ async fn a_long_program_is_stopped_while_the_page_answers(page: &Page) -> Result
 }
 
 #[tokio::test]
-async fn a_hash_is_written_by_keyboard_mended_shared_and_kept() -> Result<()> {
-    let mut made: Option<(String, Vec<String>)> = None;
-    visit("code-made", ROOMY, async |page| {
+async fn a_hash_is_written_by_keyboard_fixed_shared_and_saved() -> Result<()> {
+    let mut shared: Option<(String, Vec<String>)> = None;
+    visit("code-made", LARGE_SCREEN, async |page| {
         clock::hold_timers(page, EDITOR_TIMER_MS).await?;
         let starter = open_hash(page, HASH).await?;
         ensure!(
             starter[2..] == ["0", "900"],
             "the length of the keys gives {starter:?}"
         );
-        the_editor_loads_as_soon_as_the_pointer_comes(page)
+        the_editor_loads_as_soon_as_the_pointer_is_over_it(page)
             .await
             .context("pointing at the field")?;
         an_error_is_reported_with_its_line_and_nothing_is_lost(page)
@@ -343,19 +346,22 @@ async fn a_hash_is_written_by_keyboard_mended_shared_and_kept() -> Result<()> {
             .await
             .context("the mended program")?;
         let link = the_command_line_replays_the_link(page).await;
-        made = Some((link.context("sharing")?, figures(page).await?));
-        nothing_takes_the_program_away(page)
+        shared = Some((link.context("sharing")?, figures(page).await?));
+        the_program_survives_reset_and_reload(page)
             .await
             .context("coming back")
     })
     .await?;
 
-    let (link, there) = made.context("no link")?;
-    visit("code-opened", ROOMY, async |page| {
+    let (link, original_figures) = shared.context("no link")?;
+    visit("code-opened", LARGE_SCREEN, async |page| {
         clock::hold_timers(page, EDITOR_TIMER_MS).await?;
-        let here = open_hash(page, &link).await?;
-        ensure!(here == there, "made with {there:?}, opened with {here:?}");
-        writing_goes_on_when_the_editor_comes(page)
+        let reopened_figures = open_hash(page, &link).await?;
+        ensure!(
+            reopened_figures == original_figures,
+            "made with {original_figures:?}, opened with {reopened_figures:?}"
+        );
+        typing_continues_when_the_editor_loads(page)
             .await
             .context("writing early")?;
         a_long_program_is_stopped_while_the_page_answers(page)
@@ -374,7 +380,7 @@ async fn the_program_comes_with_the_step_that_quotes_it(page: &Page) -> Result<(
     lesson::open(page, "#/20-one-server").await?;
     page.wait_for("#program[hidden]").await?;
     lesson::open_with_figures(page, SERVER).await?;
-    until_written(page, "Database()").await?;
+    until_editor_has(page, "Database()").await?;
     page.until(
         "[...document.getElementById('code-editor').shadowRoot.querySelectorAll('.cm-quoted')]
             .map((quote) => quote.textContent).join('') === 'db = Database()w = Worker(db)'",
@@ -390,7 +396,7 @@ async fn an_overflow_leads_to_its_moment_and_a_node_to_its_line(page: &Page) -> 
     let score = lesson::content(page, "td[data-metric='score']").await?;
     ensure!(score == "0", "too many are served: {score}");
     page.click(".broken").await?;
-    lesson::rest(page).await?;
+    lesson::until_paused(page).await?;
     let time = lesson::time(page).await?;
     ensure!(time.starts_with("0."), "the line is full at {time}");
     page.wait_for("#stage [aria-label*='queue overflowed']")
@@ -398,9 +404,9 @@ async fn an_overflow_leads_to_its_moment_and_a_node_to_its_line(page: &Page) -> 
 
     page.run("document.querySelector(\"#stages .target[aria-label^='W1']\").click()")
         .await?;
-    let lit = "return document.getElementById('code-editor').shadowRoot
+    let highlighted_line = "return document.getElementById('code-editor').shadowRoot
         .querySelector('.cm-lit')?.textContent;";
-    ensure!(page.run(lit).await? == server(40).as_str());
+    ensure!(page.run(highlighted_line).await? == server(40).as_str());
     Ok(())
 }
 
@@ -419,8 +425,8 @@ async fn many_runs_match_the_command_line(page: &Page) -> Result<()> {
     lesson::seek_to_end(page).await?;
     open_panel(page, "#tab-charts").await?;
     page.wait_for("#chart-metric").await?;
-    page.run(HOLD_ORDERS).await?;
-    charts::many(page, "latency_ms_p95", async |page| {
+    page.run(HOLD_WORKER_REQUESTS).await?;
+    charts::check_many_runs(page, "latency_ms_p95", async |page| {
         page.until("orders.length > 0").await?;
         assert_responsive(
             page,
@@ -433,9 +439,9 @@ async fn many_runs_match_the_command_line(page: &Page) -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_data_centre_is_mended_and_kept_and_a_policy_is_run_many_times() -> Result<()> {
-    visit("code-server", ROOMY, async |page| {
-        saved::catch(page).await?;
+async fn a_data_centre_is_fixed_and_saved_and_a_policy_is_run_many_times() -> Result<()> {
+    visit("code-server", LARGE_SCREEN, async |page| {
+        saved::intercept_downloads(page).await?;
         the_program_comes_with_the_step_that_quotes_it(page)
             .await
             .context("the quoted lines")?;

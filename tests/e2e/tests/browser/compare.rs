@@ -5,9 +5,9 @@ use faultline_e2e::{Page, Visit, visit};
 
 use super::link::replay;
 use super::support::keyboard::{Key, press};
-use super::support::layout::assert_sound;
+use super::support::layout::assert_layout;
 use super::support::lesson::{self, Moment, SHARDING, moment, open_panel, seek};
-use super::support::run::shared;
+use super::support::run::copy_share_link;
 
 /// How much more of a metric the changed run has, as the table says it.
 async fn difference(page: &Page, metric: &str) -> Result<String> {
@@ -28,18 +28,18 @@ async fn assert_equal(page: &Page, when: &str) -> Result<()> {
 #[tokio::test]
 async fn a_fork_is_compared_in_lock_step_and_its_link_holds_both_runs() -> Result<()> {
     // Smooth scrolling would move an element away from a click.
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("compare", still, async |page| {
+    visit("compare", reduced_motion, async |page| {
         lesson::open_with_figures(page, SHARDING).await?;
-        let made = (fork_and_change(page).await).context("making a fork")?;
-        let link = shared(page).await?;
+        let original = (fork_and_change(page).await).context("making a fork")?;
+        let link = copy_share_link(page).await?;
         press(page, [Key::Escape.into()]).await?;
         page.click("#keep-b").await?;
         page.wait_for("body:not(:has(.compare))").await?;
-        (the_link_holds_both_runs(page, &link, &made).await).context("opening its link")
+        (the_link_holds_both_runs(page, &link, &original).await).context("opening its link")
     })
     .await
 }
@@ -58,9 +58,9 @@ async fn fork_and_change(page: &Page) -> Result<Moment> {
     open_panel(page, "#tab-figures").await?;
     page.click("#show-result").await?;
     seek(page, 9_000).await?;
-    lesson::expect(page, "a", &[("node.D.keys", "251")]).await?;
-    let by = difference(page, "node.D.keys").await?;
-    ensure!(by.starts_with('\u{2212}'), "D has {by} keys");
+    lesson::expect_metrics(page, "a", &[("node.D.keys", "251")]).await?;
+    let delta = difference(page, "node.D.keys").await?;
+    ensure!(delta.starts_with('\u{2212}'), "D has {delta} keys");
     let later = moment(page).await?;
     ensure!(
         later.pictures[0] != later.pictures[1],
@@ -68,31 +68,31 @@ async fn fork_and_change(page: &Page) -> Result<Moment> {
     );
     page.assert_accessible().await?;
     page.resize(390, 844).await?;
-    assert_sound(page, ".compare", true, "compared on a phone").await?;
+    assert_layout(page, ".compare", true, "compared on a phone").await?;
     page.resize(1280, 800).await?;
     Ok(later)
 }
 
-async fn the_link_holds_both_runs(page: &Page, link: &str, made: &Moment) -> Result<()> {
+async fn the_link_holds_both_runs(page: &Page, link: &str, original: &Moment) -> Result<()> {
     let native = replay(link)?;
     ensure!(
-        native["fingerprint"] == made.fingerprint.as_str(),
+        native["fingerprint"] == original.fingerprint.as_str(),
         "the page has {}, the command line {}",
-        made.fingerprint,
+        original.fingerprint,
         native["fingerprint"]
     );
     let panes = native["panes"].as_array().context("no panes")?;
     ensure!(panes.len() == 2, "{} panes", panes.len());
 
-    let (_, part) = link.split_once('#').context("no fragment")?;
-    lesson::afresh(page, &format!("#{part}")).await?;
+    let (_, fragment) = link.split_once('#').context("no fragment")?;
+    lesson::reopen_with_empty_storage(page, &format!("#{fragment}")).await?;
     page.wait_for(".mark[aria-label^='Changed: add']").await?;
     open_panel(page, "#tab-figures").await?;
     page.wait_for("[data-fingerprint='run']").await?;
     let opened = (lesson::time(page).await?, lesson::fingerprint(page).await?);
     ensure!(
-        (&opened.0, &opened.1) == (&made.time, &made.fingerprint),
-        "made as {made:?}\nopened as {opened:?}"
+        (&opened.0, &opened.1) == (&original.time, &original.fingerprint),
+        "made as {original:?}\nopened as {opened:?}"
     );
     Ok(())
 }

@@ -50,19 +50,20 @@ fn node_assembles_the_same_files_as_the_native_program() -> Result<()> {
     let tape = format!("code/tapes/{}.bin", tapes[0]);
     let article = ["read/31-echo/index.html", "course/31-echo.figures.bin"];
     let opening = ["course/31-echo.wide.still.json", "course/31-echo.card.png"];
-    let mut asked = "read/no-lesson/index.html\n".to_owned();
+    let mut requests = "read/no-lesson/index.html\n".to_owned();
     let mut expected = b"\n".to_vec();
     for address in article.into_iter().chain(opening).chain([&*tape]) {
         let content = fs::read(site.join(address))?;
-        asked += &format!("{address}\n");
+        requests += &format!("{address}\n");
         expected.extend(format!("{}\n", content.len()).bytes().chain(content));
     }
-    let answered = under_node(&site, "answer", &scratch.join("cache"), &asked)?;
-    ensure!(answered == expected, "one of these differs:\n{asked}");
+    let responses = under_node(&site, "answer", &scratch.join("cache"), &requests)?;
+    ensure!(responses == expected, "one of these differs:\n{requests}");
     Ok(())
 }
 
-/// The assembler, which does contain these programs, is linked from the same crates as the page.
+/// The playgrounds' programs could end up in the page by accident, because the assembler, which
+/// does contain them, is linked from the same crates.
 #[test]
 fn the_page_has_no_program_of_a_playground() -> Result<()> {
     let page = fs::read(PathBuf::from(env::var("FAULTLINE_DIST")?).join("app_bg.wasm"))?;

@@ -14,18 +14,18 @@ use super::support::{layout, lesson, route};
 /// invalid one, or removed.
 fn mangled(address: &str) -> Vec<String> {
     let characters: Vec<char> = address.chars().collect();
-    let with = |place: usize, new: &str| {
-        let before = &characters[..place];
-        let after = &characters[place + 1..];
+    let replaced = |index: usize, new: &str| {
+        let before = &characters[..index];
+        let after = &characters[index + 1..];
         before.iter().collect::<String>() + new + &after.iter().collect::<String>()
     };
-    let mut all = Vec::new();
-    for (place, character) in characters.iter().enumerate() {
-        all.push(with(place, if *character == 'a' { "b" } else { "a" }));
-        all.push(with(place, "\u{fffd}"));
-        all.push(with(place, ""));
+    let mut addresses = Vec::new();
+    for (index, character) in characters.iter().enumerate() {
+        addresses.push(replaced(index, if *character == 'a' { "b" } else { "a" }));
+        addresses.push(replaced(index, "\u{fffd}"));
+        addresses.push(replaced(index, ""));
     }
-    all
+    addresses
 }
 
 /// An address up to its compressed run, and the bytes of that run.
@@ -61,7 +61,7 @@ async fn a_damaged_link_says_so() -> Result<()> {
             .context("a broken run")?;
         page.open("#/99-none").await?;
         page.wait_for_text("#why", "99-none").await?;
-        layout::assert_sound(page, "body", false, "an unknown lesson").await?;
+        layout::assert_layout(page, "body", false, "an unknown lesson").await?;
         page.assert_accessible().await?;
         damage_every_part(page, &link).await
     })
@@ -73,26 +73,26 @@ async fn open_a_broken_run(page: &Page, link: &str) -> Result<()> {
     page.open(&format!("#{}", &link[..link.len() - 9])).await?;
     page.wait_for("#why").await?;
     page.assert_accessible().await?;
-    layout::assert_sound(page, "body", false, "a link cut short").await?;
+    layout::assert_layout(page, "body", false, "a link cut short").await?;
     // The same page, with other reasons.
     for bad in ["/05-sharding?run=1.!", "/05-sharding?run=9.abc"] {
         ensure!(is_explained(page, bad).await?, "{bad} says nothing");
-        layout::assert_sound(page, "body", false, bad).await?;
+        layout::assert_layout(page, "body", false, bad).await?;
     }
     page.click("#afresh").await?;
-    lesson::shown(page).await
+    lesson::until_shown(page).await
 }
 
 async fn damage_every_part(page: &Page, link: &str) -> Result<()> {
-    let mut all = mangled(link);
+    let mut addresses = mangled(link);
     // Deflate pads its last byte with bits that carry nothing, so a change there is no damage.
     let intact = contents(link).context("the link has no run")?;
-    all.retain(|address| contents(address).as_ref() != Some(&intact));
+    addresses.retain(|address| contents(address).as_ref() != Some(&intact));
     // The tests of `faultline-page` try them all natively. This sample covers every part of the
     // address.
-    let all: Vec<_> = all.into_iter().step_by(17).collect();
-    ensure!(all.len() > 17, "only {} addresses", all.len());
-    for address in all {
+    let addresses: Vec<_> = addresses.into_iter().step_by(17).collect();
+    ensure!(addresses.len() > 17, "only {} addresses", addresses.len());
+    for address in addresses {
         ensure!(
             is_explained(page, &address).await?,
             "{address} says nothing"

@@ -19,8 +19,12 @@ async fn the_page_follows_the_readers_preferences() -> Result<()> {
     visit("wishes", Visit::default(), async |page| {
         clock::stop_frames(page).await?;
         remembers_the_theme(page).await.context("the theme")?;
-        less_motion_makes_steps(page).await.context("motion")?;
-        shows_what_is_chosen(page).await.context("forced colours")
+        reduced_motion_advances_in_jumps(page)
+            .await
+            .context("motion")?;
+        forced_colours_mark_the_selected_tab(page)
+            .await
+            .context("forced colours")
     })
     .await
 }
@@ -43,18 +47,24 @@ async fn remembers_the_theme(page: &Page) -> Result<()> {
     Ok(())
 }
 
-async fn less_motion_makes_steps(page: &Page) -> Result<()> {
-    let film = times_shown(page).await?;
-    ensure!(film >= 10, "only {film} pictures in 1.5 s");
+async fn reduced_motion_advances_in_jumps(page: &Page) -> Result<()> {
+    let full_motion_count = count_distinct_positions(page).await?;
+    ensure!(
+        full_motion_count >= 10,
+        "only {full_motion_count} pictures in 1.5 s"
+    );
     page.prefer(&[("prefers-reduced-motion", "reduce")]).await?;
     lesson::follow(page, &format!("{SHARDING}?step=joined")).await?;
-    let still = times_shown(page).await?;
-    ensure!((2..=5).contains(&still), "{still} pictures in 1.5 s");
+    let reduced_count = count_distinct_positions(page).await?;
+    ensure!(
+        (2..=5).contains(&reduced_count),
+        "{reduced_count} pictures in 1.5 s"
+    );
     Ok(())
 }
 
-/// At how many different places the slider stands in 30 frames of 50 ms each.
-async fn times_shown(page: &Page) -> Result<u64> {
+/// Counts the distinct positions of the time slider over 30 frames of 50 ms each.
+async fn count_distinct_positions(page: &Page) -> Result<u64> {
     const COUNT: &str = "const done = arguments[0];
         const times = new Set();
         let frames = 0;
@@ -73,7 +83,7 @@ async fn times_shown(page: &Page) -> Result<u64> {
     count.as_u64().context("a number")
 }
 
-async fn shows_what_is_chosen(page: &Page) -> Result<()> {
+async fn forced_colours_mark_the_selected_tab(page: &Page) -> Result<()> {
     const PAPER: &str = "const probe = document.createElement('i');
         probe.style.cssText = 'forced-color-adjust: none; background: var(--paper)';
         document.body.append(probe);
@@ -95,22 +105,30 @@ async fn shows_what_is_chosen(page: &Page) -> Result<()> {
         "the chosen tab looks like the others: {chosen}, {other}"
     );
     // A picture has its theme's colours, so it needs that theme's background.
-    let ground = page
+    let background = page
         .run("return getComputedStyle(document.querySelector('#stage canvas')).backgroundColor;")
         .await?;
     let paper = page.run(PAPER).await?;
-    ensure!(ground == paper, "a picture for {paper} stands on {ground}");
+    ensure!(
+        background == paper,
+        "a picture for {paper} stands on {background}"
+    );
     Ok(())
 }
 
-/// The lesson works after a script has spoilt its storage, and the page says what is wrong.
-async fn works_and_says(page: &Page, spoil: &str, words: &str) -> Result<()> {
+/// Breaks the storage with a script, and checks that the lesson still works and that a notice says
+/// what is wrong.
+async fn assert_works_with_notice(
+    page: &Page,
+    break_storage: &str,
+    expected_text: &str,
+) -> Result<()> {
     // A blank page has no storage.
-    page.before_load(&format!("if (location.host) {{ {spoil} }}"))
+    page.before_load(&format!("if (location.host) {{ {break_storage} }}"))
         .await?;
     lesson::open(page, SHARDING).await?;
-    lesson::go_on(page).await?;
-    page.wait_for_text(".notice", words).await.map(drop)
+    lesson::complete_step(page).await?;
+    page.wait_for_text(".notice", expected_text).await.map(drop)
 }
 
 async fn dismiss(page: &Page) -> Result<()> {
@@ -124,7 +142,7 @@ async fn storage_that_is_forbidden_is_survived() -> Result<()> {
         get() { throw new DOMException('forbidden', 'SecurityError'); },
     });";
     visit("storage-forbidden", Visit::default(), async |page| {
-        works_and_says(page, FORBID, "cannot be saved").await?;
+        assert_works_with_notice(page, FORBID, "cannot be saved").await?;
         page.assert_accessible().await?;
         dismiss(page).await
     })
@@ -136,7 +154,7 @@ async fn storage_that_is_full_or_corrupt_is_survived() -> Result<()> {
     const FILL: &str = "Storage.prototype.setItem = () => {
         throw new DOMException('full', 'QuotaExceededError');
     };";
-    for (spoil, words, keeps_progress) in [
+    for (break_storage, expected_text, keeps_progress) in [
         (
             r#"localStorage['faultline.progress'] = '{"05-sharding": [null]}';"#,
             "could not be read",
@@ -150,7 +168,7 @@ async fn storage_that_is_full_or_corrupt_is_survived() -> Result<()> {
         (FILL, "cannot be saved", false),
     ] {
         visit("storage-broken", Visit::default(), async |page| {
-            works_and_says(page, spoil, words).await?;
+            assert_works_with_notice(page, break_storage, expected_text).await?;
             dismiss(page).await?;
             if keeps_progress {
                 has_stored_progress(page, &["05-sharding"]).await?;
@@ -158,7 +176,7 @@ async fn storage_that_is_full_or_corrupt_is_survived() -> Result<()> {
             Ok(())
         })
         .await
-        .with_context(|| spoil.to_owned())?;
+        .with_context(|| break_storage.to_owned())?;
     }
     Ok(())
 }
@@ -185,9 +203,9 @@ async fn two_tabs_keep_what_both_have_done() -> Result<()> {
         page.client.switch_to_window(second).await?;
         page.resize(1280, 800).await?;
         lesson::open(page, "#/08-gossip").await?;
-        lesson::go_on(page).await?;
+        lesson::complete_step(page).await?;
         page.client.switch_to_window(first).await?;
-        lesson::go_on(page).await?;
+        lesson::complete_step(page).await?;
         has_stored_progress(page, &["05-sharding", "08-gossip"]).await
     })
     .await

@@ -7,7 +7,7 @@ use faultline_e2e::fantoccini::wd::PrintSize;
 use faultline_e2e::{Page, Visit, visit};
 
 use super::handout::printed;
-use super::support::keyboard::{Key, press, press_deliberately};
+use super::support::keyboard::{Key, press, press_after_pause};
 use super::support::{lesson, saved};
 
 const HEADING: &str = "Wer <führt>?";
@@ -30,7 +30,7 @@ async fn preview_says(page: &Page, selector: &str, text: &str) -> Result<()> {
 
 /// Rewords the first step, skips the second and adds one, and returns the copy's link and file.
 async fn edit(page: &Page) -> Result<(String, String)> {
-    saved::catch(page).await?;
+    saved::intercept_downloads(page).await?;
     lesson::open(page, "#/09-bully").await?;
     page.click("#more-toggle").await?;
     page.click("#edit-copy").await?;
@@ -63,7 +63,7 @@ async fn edit(page: &Page) -> Result<(String, String)> {
         .await?;
     preview_says(page, "#event", "make node 1 the leader").await?;
     page.assert_accessible().await?;
-    let (_, file) = saved::by(page, "#edit-download").await?;
+    let (_, file) = saved::download_by_clicking(page, "#edit-download").await?;
     page.click("#edit-share").await?;
     page.wait_for("#link").await?;
     let link = page
@@ -85,20 +85,20 @@ async fn a_copy_is_edited_shared_presented_and_reopened() -> Result<()> {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("09-bully.edits.toml");
     std::fs::write(&path, &file)?;
     visit("copy-presented", Visit::default(), async |page| {
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         lesson::open(page, &link).await?;
         page.wait_for_text("#copy-label", "Edited copy").await?;
         let paper = printed(page, PrintSize::A4).await?.concat();
         ensure!(paper.contains("stepdown?"), "{paper}");
         press(page, ['f']).await?;
         page.wait_for_text(".room #event", HEADING).await?;
-        press_deliberately(page, Key::Enter).await?;
-        lesson::rest(page).await?;
+        press_after_pause(page, Key::Enter).await?;
+        lesson::until_paused(page).await?;
         page.wait_for_text("#say", "Look again.").await?;
         ensure!(lesson::address(page).await?.contains("&story=9."));
         press(page, ['f']).await?;
         page.click("#go").await?;
-        lesson::rest(page).await?;
+        lesson::until_paused(page).await?;
         page.run("location.hash = '#/';").await?;
         page.wait_for("#begin[href*='story=9.']").await?;
 
@@ -111,7 +111,7 @@ async fn a_copy_is_edited_shared_presented_and_reopened() -> Result<()> {
             .send_keys(&path.to_string_lossy())
             .await?;
         page.wait_for_text(".places", "My own step").await?;
-        let (_, again) = saved::by(page, "#edit-download").await?;
+        let (_, again) = saved::download_by_clicking(page, "#edit-download").await?;
         ensure!(
             again == file && file.contains("Ask the back row."),
             "{again}"

@@ -3,9 +3,9 @@
 use anyhow::{Result, ensure};
 use faultline_e2e::{Visit, visit};
 
-use super::code::{HASH, paste, run_by_keys, until_said, written};
+use super::code::{HASH, editor_text, paste, run_by_keys, until_status_has};
 use super::support::lesson::{self, metric};
-use super::support::site::Copy;
+use super::support::site::SiteCopy;
 
 const ECHO: &str = "#/31-echo";
 
@@ -33,7 +33,8 @@ const RUNAWAY: [(&str, &str); 4] = [
     ),
 ];
 
-/// Large and deep, but within the limits. It sends every key to the last of four nodes.
+/// A program that uses much memory and deep recursion, but stays within the limits. It sends every
+/// key to the last of four nodes.
 pub const DEMANDING: &str = "numbers = list(range(1000, 101_000))
 def depth(n):
     return 0 if n == 0 else 1 + depth(n - 1)
@@ -43,24 +44,27 @@ def hash(key):
 
 #[tokio::test]
 async fn a_lab_lesson_plays_to_its_end_without_the_engine() -> Result<()> {
-    let site = Copy::new("no-engine")?;
+    let site = SiteCopy::new("no-engine")?;
     site.remove_asset("code/engine_bg.wasm")?;
     visit("no-engine", site.visit(), async |page| {
         lesson::open(page, ECHO).await?;
         let (_, steps) = lesson::step(page).await?;
         for _ in 1..steps {
-            lesson::go_on(page).await?;
+            lesson::complete_step(page).await?;
         }
         ensure!(lesson::step(page).await? == (steps, steps));
-        // No tape answers for a program of the learner's own.
-        let own = "# My own program.";
-        paste(page, own).await?;
+        // No tape (a recording that replaces the engine) exists for the learner's own program.
+        let own_program = "# My own program.";
+        paste(page, own_program).await?;
         run_by_keys(page).await?;
-        until_said(page, "engine did not load").await?;
-        ensure!(written(page).await? == own, "the text has changed");
-        let mut complaints = page.console().await?;
-        complaints.retain(|complaint| !complaint.contains("engine_bg.wasm"));
-        ensure!(complaints.is_empty(), "{complaints:?}");
+        until_status_has(page, "engine did not load").await?;
+        ensure!(
+            editor_text(page).await? == own_program,
+            "the text has changed"
+        );
+        let mut console_errors = page.console().await?;
+        console_errors.retain(|message| !message.contains("engine_bg.wasm"));
+        ensure!(console_errors.is_empty(), "{console_errors:?}");
         Ok(())
     })
     .await
@@ -75,12 +79,12 @@ async fn the_engine_loads_by_itself_and_recovers_from_runaway_programs() -> Resu
         for (program, message) in RUNAWAY {
             paste(page, program).await?;
             run_by_keys(page).await?;
-            until_said(page, message).await?;
-            ensure!(written(page).await? == program, "the text has changed");
+            until_status_has(page, message).await?;
+            ensure!(editor_text(page).await? == program, "the text has changed");
         }
         paste(page, DEMANDING).await?;
         run_by_keys(page).await?;
-        until_said(page, "Ran in").await?;
+        until_status_has(page, "Ran in").await?;
         let keys = metric(page, "yours", "node.D.keys").await?;
         ensure!(keys == "1000", "node D has {keys} keys");
         Ok(())

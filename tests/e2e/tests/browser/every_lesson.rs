@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, eventually, visit};
 
 use super::support::keyboard::{Key, press, tab_to};
-use super::support::lesson::{self, content, go_on, step};
+use super::support::lesson::{self, complete_step, content, step};
 use super::support::{clock, course, route};
 
 /// Goes through an open lesson from its first step to its last.
@@ -15,7 +15,7 @@ async fn walk(page: &Page, address: &str) -> Result<()> {
     while at < last {
         events.push(content(page, "#event").await?);
         steps.push(at);
-        go_on(page).await?;
+        complete_step(page).await?;
         at = step(page).await?.0;
     }
     events.dedup();
@@ -93,7 +93,7 @@ async fn a_lesson_is_worked_by_keyboard_alone() -> Result<()> {
         page.wait_for("#begin").await?;
         tab_to(page, "[data-lesson='05-sharding'] h3 a").await?;
         press(page, [Key::Enter.into()]).await?;
-        lesson::shown(page).await?;
+        lesson::until_shown(page).await?;
         let lesson = course::COURSE.lesson("05-sharding").context("a lesson")?;
         let (_, last) = step(page).await?;
         for at in 1..last {
@@ -102,7 +102,7 @@ async fn a_lesson_is_worked_by_keyboard_alone() -> Result<()> {
                 .await
                 .with_context(|| format!("at {id}"))?;
             if id == "four" {
-                // Its first answer is wrong.
+                // This step's first answer is wrong.
                 let verdict = "Not quite: the answer was “80%”.";
                 let feedback = page.wait_for_text("#feedback", verdict).await?;
                 ensure!(feedback.contains("one key in five"), "{feedback}");
@@ -120,7 +120,8 @@ async fn a_lesson_is_worked_by_keyboard_alone() -> Result<()> {
     .await
 }
 
-/// Gives the first answer or presses the black button, and at the end of the main part goes deeper.
+/// Gives the first answer or presses the main button. At the end of the main part, it continues
+/// into the optional "Go deeper" part.
 async fn take_step_by_keys(page: &Page, at: usize) -> Result<()> {
     ensure!(step(page).await?.0 == at, "not at step {at}");
     page.until("!document.querySelector('#go[aria-busy]')")

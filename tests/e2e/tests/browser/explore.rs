@@ -25,11 +25,11 @@ pub fn weak_quorums() -> Result<String> {
 #[tokio::test]
 async fn a_puzzle_is_solved_by_hand_and_by_the_search() -> Result<()> {
     // Smooth scrolling would move an element away from a click.
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("puzzle", still, async |page| {
+    visit("puzzle", reduced_motion, async |page| {
         clock::hurry_frames(page).await?;
         lesson::open(page, "#/06-quorums").await?;
         (solve_by_hand(page).await).context("by hand")?;
@@ -41,12 +41,12 @@ async fn a_puzzle_is_solved_by_hand_and_by_the_search() -> Result<()> {
 async fn solve_by_hand(page: &Page) -> Result<()> {
     open_panel(page, "#panel-faults").await?;
     page.click("[data-puzzle] button").await?;
-    goal::ready(page).await?;
+    goal::until_ready(page).await?;
     for (at_ms, key) in [(7_000, Key::Delete.into()), (7_500, 'o')] {
         lesson::seek(page, at_ms).await?;
         stage::click(page, "1").await?;
         press(page, [key]).await?;
-        goal::ready(page).await?;
+        goal::until_ready(page).await?;
     }
     ensure!(goal::finish(page).await?.starts_with("Solved in 2 moves."));
     page.assert_accessible().await?;
@@ -54,7 +54,7 @@ async fn solve_by_hand(page: &Page) -> Result<()> {
     open_panel(page, "#panel-faults").await?;
     let best = page.wait_for("[data-puzzle] a").await?.attr("href").await?;
 
-    lesson::afresh(page, &best.context("the best has no link")?).await?;
+    lesson::reopen_with_empty_storage(page, &best.context("the best has no link")?).await?;
     page.wait_for_text("#verdict", "Solved in 2 moves.").await?;
     Ok(())
 }

@@ -4,17 +4,17 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
 use super::support::keyboard::{Key, focus, press, tab_to};
-use super::support::lesson::{self, SHARDING, comes_to, open_panel};
+use super::support::lesson::{self, SHARDING, open_panel, until_commands_are};
 use super::support::stage::{self, MECHANISM as MAP};
 
 #[tokio::test]
 async fn nodes_messages_and_the_network_are_broken() -> Result<()> {
     // Smooth scrolling would move an element away from a click.
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("faults", still, async |page| {
+    visit("faults", reduced_motion, async |page| {
         lesson::open(page, SHARDING).await?;
         (crash_by_keyboard_alone(page).await).context("crashing a node")?;
         (commands_do_what_their_fields_show(page).await).context("giving commands")?;
@@ -40,10 +40,10 @@ async fn crash_by_keyboard_alone(page: &Page) -> Result<()> {
     page.wait_for_text("#inspector", "is up").await?;
     page.assert_accessible().await?;
 
-    let before = lesson::done(page).await?;
+    let before = lesson::timeline_commands(page).await?;
     press(page, [Key::Delete.into()]).await?;
     page.wait_for_text("#inspector", "is down").await?;
-    comes_to(page, &format!("{before}; crash B")).await?;
+    until_commands_are(page, &format!("{before}; crash B")).await?;
     press(page, [Key::Escape.into()]).await?;
     let open = "return document.querySelector('#inspector .fault-buttons') !== null;";
     ensure!(page.run(open).await? == false, "Escape closes nothing");
@@ -52,31 +52,31 @@ async fn crash_by_keyboard_alone(page: &Page) -> Result<()> {
 
 async fn commands_do_what_their_fields_show(page: &Page) -> Result<()> {
     open_panel(page, "#panel-faults").await?;
-    let before = lesson::done(page).await?;
+    let before = lesson::timeline_commands(page).await?;
     for (usage, word) in [("remove <node>", "remove"), ("crash <node>", "crash")] {
         lesson::choose_command(page, usage).await?;
         let form = format!("[data-command='{usage}']");
         let script = format!("return document.querySelector(\"{form} select\").value;");
         let shown = page.run(&script).await?;
         page.click(&format!("{form} button")).await?;
-        let wanted = format!("{before}; {word} {}", shown.as_str().unwrap_or_default());
-        comes_to(page, &wanted).await?;
+        let expected = format!("{before}; {word} {}", shown.as_str().unwrap_or_default());
+        until_commands_are(page, &expected).await?;
         page.click(".done li:last-child .undo").await?;
-        comes_to(page, &before).await?;
+        until_commands_are(page, &before).await?;
     }
 
-    // Typed and sent by Enter; hostile text is text.
+    // A command is typed and sent with Enter. Markup in it is treated as plain text.
     lesson::choose_command(page, "lookup").await?;
     let key = page.wait_for("[data-command='lookup <key>'] input").await?;
     key.send_keys("<b>x</b>\n").await?;
-    comes_to(page, &format!("{before}; lookup <b>x</b>")).await?;
+    until_commands_are(page, &format!("{before}; lookup <b>x</b>")).await?;
 
-    // Refused in words, and nothing is placed.
+    // An empty key is refused with a message, and no command is added.
     key.clear().await?;
     page.click("[data-command='lookup <key>'] button").await?;
     let refused = page.text("#refused").await?;
     ensure!(refused.contains("lookup"), "it is refused with {refused:?}");
-    comes_to(page, &format!("{before}; lookup <b>x</b>")).await
+    until_commands_are(page, &format!("{before}; lookup <b>x</b>")).await
 }
 
 async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
@@ -84,17 +84,18 @@ async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
     open_panel(page, "#panel-faults").await?;
     page.wait_for(&format!("{MAP} .target")).await?;
     // The panel has narrowed the stage, whose buttons move only when it is next painted.
-    lesson::frames(page).await?;
+    lesson::until_painted(page).await?;
     // A message is named by its sender and a number.
     let message = format!("{MAP} .target[data-target*='.']");
-    let flies = format!("return document.querySelector({message:?})?.dataset.target ?? null;");
-    let mut id = page.run(&flies).await?;
+    let find_message_in_flight =
+        format!("return document.querySelector({message:?})?.dataset.target ?? null;");
+    let mut id = page.run(&find_message_in_flight).await?;
     for _ in 0..200 {
         if !id.is_null() {
             break;
         }
         page.click("#press-forward").await?;
-        id = page.run(&flies).await?;
+        id = page.run(&find_message_in_flight).await?;
     }
     let id = id.as_str().context("no message is on its way")?.to_owned();
     page.click(&message).await?;
@@ -105,7 +106,7 @@ async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
     page.click("[data-item=Inspect]").await?;
     page.click("[data-fault='Drop']").await?;
     page.wait_for_text("#inspector", "lost").await?;
-    let after = lesson::done(page).await?;
+    let after = lesson::timeline_commands(page).await?;
     ensure!(after.contains(&format!("drop {id}")), "{after}");
     // A lost message cannot be dropped again: the button is still there, and says so.
     page.click("[data-fault='Drop']").await?;
@@ -116,7 +117,7 @@ async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
     press(page, ['z']).await?;
     page.wait_for_text("#inspector", "arrives").await?;
     page.click("[data-fault='Delay']").await?;
-    let after = lesson::done(page).await?;
+    let after = lesson::timeline_commands(page).await?;
     ensure!(after.contains(&format!("delay {id} ")), "{after}");
     Ok(())
 }

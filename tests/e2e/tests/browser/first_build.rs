@@ -9,7 +9,7 @@ use anyhow::{Result, ensure};
 use faultline_e2e::{Visit, visit};
 use faultline_site::live::Live;
 
-use super::code::{HASH, paste, run_by_keys, until_said, written};
+use super::code::{HASH, editor_text, paste, run_by_keys, until_status_has};
 
 const PAGE: &str = "Building the page";
 const ENGINE: &str = "Building the engine";
@@ -57,15 +57,15 @@ async fn the_progress_page_becomes_the_lesson_whose_code_waits_for_the_engine() 
         page.wait_for("#code-said").await?;
         paste(page, PROGRAM).await?;
         run_by_keys(page).await?;
-        until_said(page, "Waiting for the build").await?;
+        until_status_has(page, "Waiting for the build").await?;
         page.until(STRIP_COVERS_NOTHING).await?;
 
         page.run("window.isSamePage = true;").await?;
         finish.send(())?;
-        until_said(page, "Ran in").await?;
+        until_status_has(page, "Ran in").await?;
         page.until("window.isSamePage && document.getElementById('build-strip').hidden")
             .await?;
-        ensure!(written(page).await? == PROGRAM, "the text has changed");
+        ensure!(editor_text(page).await? == PROGRAM, "the text has changed");
         // Leave the page to end its long polls, which the visit would count as requests to another
         // host.
         page.client.goto("about:blank").await?;

@@ -1,4 +1,5 @@
-//! A lesson before its program has arrived, and its own page.
+//! Tests the still, which is the static first frame shown until the page's WebAssembly has started,
+//! and each lesson's own HTML page.
 
 use anyhow::{Error, Result, ensure};
 use faultline_e2e::{Page, Visit, eventually, visit};
@@ -6,7 +7,7 @@ use faultline_site::{Site, output};
 
 use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, SHARDING};
-use super::support::site::Copy;
+use super::support::site::SiteCopy;
 
 const WITH_PROGRAM: &str = "#/31-echo";
 /// A script that holds back three things until the test releases them: the course's index, which
@@ -26,7 +27,7 @@ const HOLD: &str = "{
     };
 }";
 const STILL: &str = "document.querySelector('.first-frame')?.shadowRoot";
-/// The places of a step's parts, and its words.
+/// A script that returns the texts of a step's parts, and their positions.
 const LAYOUT: &str = "((root) => {
     const all = (selector) => [...root.querySelectorAll(selector)];
     const words = '#title h1, #hash-playground, #article, #event, #say, #go, .answer, #jump, #tools';
@@ -57,7 +58,7 @@ async fn the_live_page_takes_the_stills_place_exactly() -> Result<()> {
         let visitor = Visit {
             size,
             has_tools,
-            still: true,
+            reduced_motion: true,
             dark: has_tools,
             ..Visit::default()
         };
@@ -96,7 +97,7 @@ async fn stays_until_the_run_is_drawn(page: &Page) -> Result<()> {
     );
     page.until(&fills_stage).await?;
     go_live(page).await?;
-    lesson::shown(page).await
+    lesson::until_shown(page).await
 }
 
 #[tokio::test]
@@ -117,7 +118,7 @@ async fn early_presses_take_one_step() -> Result<()> {
             }
             go_live(page).await?;
             page.wait_for("#back").await?;
-            lesson::rest(page).await?;
+            lesson::until_paused(page).await?;
             assert_eq!(lesson::step(page).await?.0, 2);
         }
         Ok(())
@@ -128,7 +129,7 @@ async fn early_presses_take_one_step() -> Result<()> {
 #[tokio::test]
 async fn the_address_is_the_open_lessons_own_page() -> Result<()> {
     // The development site has no lesson pages until it is converted to a preview.
-    let site = Copy::new("own-pages")?;
+    let site = SiteCopy::new("own-pages")?;
     let files = Site::read(site.folder()).map_err(Error::msg)?.preview();
     site.remove("")?;
     output::write(site.folder(), &files).map_err(Error::msg)?;
@@ -137,19 +138,19 @@ async fn the_address_is_the_open_lessons_own_page() -> Result<()> {
         ..site.visit()
     };
     visit("own-pages", in_a_folder, async |page| {
-        let is_at = async |path: &str| {
+        let until_at = async |path: &str| {
             page.until(&format!("location.pathname === '/lab/{path}'"))
                 .await
         };
         lesson::open(page, "05-sharding.html").await?;
         lesson::follow(page, "#/09-bully").await?;
-        is_at("09-bully.html").await?;
+        until_at("09-bully.html").await?;
         page.click(".logo").await?;
         page.wait_for("#begin").await?;
-        is_at("").await?;
+        until_at("").await?;
         page.run("history.go(-2);").await?;
         page.wait_for_text("#title", "Consistent hashing").await?;
-        is_at("05-sharding.html").await
+        until_at("05-sharding.html").await
     })
     .await
 }

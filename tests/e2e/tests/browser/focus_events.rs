@@ -1,5 +1,6 @@
-//! The browser reports a change of focus in the middle of the call that caused it. The page's
-//! handlers wait for that call to end, or they could find their state borrowed.
+//! Tests that the page defers its focus handlers. The browser reports a change of focus in the
+//! middle of the call that caused it, so a handler that ran at once could find its state already
+//! borrowed.
 
 use std::fs;
 use std::path::Path;

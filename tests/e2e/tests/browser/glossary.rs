@@ -28,7 +28,7 @@ async fn a_term_opens_by_pointer_and_keyboard_and_leads_to_the_glossary() -> Res
         page.wait_for_text(".entry.chosen:focus", "Consistent hashing")
             .await?;
         page.click(".entry.chosen a[href='#/05-sharding']").await?;
-        lesson::shown(page).await
+        lesson::until_shown(page).await
     })
     .await
 }

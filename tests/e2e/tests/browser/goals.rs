@@ -4,8 +4,8 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
 use super::support::cli::{faultline, faultline_output};
-use super::support::goal::{finish, make_move, open, ready};
-use super::support::keyboard::{Key, is_on, press, tab_to};
+use super::support::goal::{finish, make_move, open, until_ready};
+use super::support::keyboard::{Key, has_focus, press, tab_to};
 use super::support::lesson::{self, content, step};
 use super::support::{clock, layout, route, stage};
 
@@ -13,9 +13,9 @@ const STALE_READ: &str = "#/06-quorums?step=in-both";
 const PINGS: &str = "#/09-bully?step=pings";
 
 /// A visit with reduced motion, under which playback advances furthest in each frame.
-fn still() -> Visit {
+fn reduced_motion_visit() -> Visit {
     Visit {
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     }
 }
@@ -27,7 +27,7 @@ async fn marks(page: &Page) -> Result<String> {
 
 #[tokio::test]
 async fn a_stale_read_is_caused_by_hand_and_its_link_is_graded() -> Result<()> {
-    visit("goal-break", still(), async |page| {
+    visit("goal-break", reduced_motion_visit(), async |page| {
         clock::hurry_frames(page).await?;
         open(page, STALE_READ).await?;
         (fail_and_take_it_back(page).await).context("the first attempt")?;
@@ -57,7 +57,7 @@ async fn fail_and_take_it_back(page: &Page) -> Result<()> {
     page.wait_for_text("#hint", "Hint 1 of 3").await?;
     for _ in ["the wait", "the move"] {
         page.click("#goal-undo").await?;
-        ready(page).await?;
+        until_ready(page).await?;
     }
     ensure!(content(page, "#tally b").await? == "0");
     Ok(())
@@ -68,7 +68,7 @@ async fn solve_by_keyboard(page: &Page) -> Result<()> {
     page.run("document.getElementById('main').focus();").await?;
     tab_to(page, "#mechanism .target").await?;
     for _ in 0..10 {
-        if is_on(page, &stage::target("Alice.3")).await? {
+        if has_focus(page, &stage::target("Alice.3")).await? {
             break;
         }
         press(page, [Key::Right.into()]).await?;
@@ -107,7 +107,7 @@ async fn the_solution_is_kept(page: &Page, solved: &str) -> Result<()> {
 
 #[tokio::test]
 async fn unsolved_goals_are_listed_and_come_up_for_review() -> Result<()> {
-    visit("goal-list", still(), async |page| {
+    visit("goal-list", reduced_motion_visit(), async |page| {
         clock::hurry_frames(page).await?;
         open(page, STALE_READ).await?;
         (a_solution_is_shown(page).await).context("Show me")?;
@@ -163,7 +163,7 @@ async fn shown_and_skipped_goals_come_up_for_review(page: &Page) -> Result<()> {
 
 #[tokio::test]
 async fn decisions_are_made_and_settings_tested() -> Result<()> {
-    visit("goal-decide", still(), async |page| {
+    visit("goal-decide", reduced_motion_visit(), async |page| {
         clock::hurry_frames(page).await?;
         (requests_are_routed_by_clicking_servers(page).await).context("routing")?;
         page.resize(390, 750).await?;
@@ -182,7 +182,7 @@ async fn requests_are_routed_by_clicking_servers(page: &Page) -> Result<()> {
     page.wait_for_text("#verdict", "Not quite.").await?;
     page.click("#goal-undo").await?;
     page.wait_for(".offer").await?;
-    ready(page).await?;
+    until_ready(page).await?;
     stage::click(page, "2").await?;
     page.wait_for_text("#verdict", "Right.").await?;
     Ok(())
@@ -212,7 +212,7 @@ async fn a_setting_is_tested(page: &Page) -> Result<()> {
     );
     page.wait_for_text("#turn-state", "node 3 crashes").await?;
     ensure!(marks(page).await? == "met missed");
-    layout::assert_sound(page, "#goal-card", true, "after a failed test").await?;
+    layout::assert_layout(page, "#goal-card", true, "after a failed test").await?;
     page.assert_accessible().await?;
 
     page.click("[data-move='r=2']").await?;
@@ -234,10 +234,10 @@ async fn paxos_proposers_in_python_are_made_to_duel() -> Result<()> {
         press(page, "q++++".chars()).await?;
         for proposer in ["Q", "P", "Q"] {
             page.click("#go").await?;
-            ready(page).await?;
-            // It has only one move, so there is no menu.
+            until_ready(page).await?;
+            // A proposer has only one move, so there is no menu.
             stage::click(page, proposer).await?;
-            ready(page).await?;
+            until_ready(page).await?;
         }
         ensure!(finish(page).await?.starts_with("Solved in 3 moves."));
         let link = lesson::address(page).await?;

@@ -17,7 +17,7 @@ use super::support::lesson::{self, SHARDING};
 
 /// The text of each page that the browser prints, without spaces.
 pub async fn printed(page: &Page, size: PrintSize) -> Result<Vec<String>> {
-    lesson::frames(page).await?;
+    lesson::until_painted(page).await?;
     let pdf = page
         .client
         .print(
@@ -46,7 +46,7 @@ pub async fn printed(page: &Page, size: PrintSize) -> Result<Vec<String>> {
         .collect())
 }
 
-/// Of a worksheet: the words in its picture, and its steps' sentences.
+/// A script that returns the labels in a worksheet's picture, and its steps' sentences.
 const TEXTS: &str = r"
     const sheet = new DOMParser().parseFromString(arguments[0], 'text/html');
     const texts = (selector) => [...sheet.querySelectorAll(selector)]
@@ -79,11 +79,11 @@ async fn every_lesson_prints_with_all_its_questions_and_its_whole_picture() -> R
             let body = native_worksheet(&files, lesson)?;
             let texts = page.client.execute(TEXTS, vec![body.into()]).await?;
             let [picture, steps]: [Vec<String>; 2] = serde_json::from_value(texts)?;
-            let asked = lesson
+            let questions = lesson
                 .steps
                 .iter()
                 .filter(|step| step.by_code || step.right().is_some());
-            ensure!(steps.len() > asked.count(), "{address}: {steps:?}");
+            ensure!(steps.len() > questions.count(), "{address}: {steps:?}");
             let cut: Vec<_> = picture
                 .iter()
                 .filter(|label| label.ends_with('…'))
@@ -97,16 +97,16 @@ async fn every_lesson_prints_with_all_its_questions_and_its_whole_picture() -> R
                     pages[0].contains(&format!("{}{address}", page.site())),
                     "{address}: no address"
                 );
-                for words in &picture {
+                for expected_text in &picture {
                     ensure!(
-                        pages[0].contains(words),
-                        "{address}: {words} is cut off: {pages:?}"
+                        pages[0].contains(expected_text),
+                        "{address}: {expected_text} is cut off: {pages:?}"
                     );
                 }
-                for say in &steps {
+                for sentence in &steps {
                     ensure!(
-                        pages.iter().any(|text| text.contains(say)),
-                        "{address}: no {say}: {pages:?}"
+                        pages.iter().any(|text| text.contains(sentence)),
+                        "{address}: no {sentence}: {pages:?}"
                     );
                 }
             }

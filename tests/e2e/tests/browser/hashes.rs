@@ -4,10 +4,10 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_course::link::{LINK_VERSION, decode};
 use faultline_e2e::{Page, Visit, eventually, visit};
 
-use super::code::{paste, until_written};
+use super::code::{paste, until_editor_has};
 use super::share::drop_file;
 use super::support::keyboard::{Key, press};
-use super::support::layout::assert_sound;
+use super::support::layout::assert_layout;
 use super::support::pixels;
 
 const CRC32: &str = "import zlib\n\ndef hash(key):\n    return zlib.crc32(key.encode())\n";
@@ -17,7 +17,7 @@ const SUM: &str = "def hash(key):\n    return sum(key.encode())\n";
 async fn two_hashes_are_compared_on_dropped_keys_and_their_link_reopens() -> Result<()> {
     let laptop = Visit {
         size: (1366, 680),
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     };
     visit("hashes", laptop, async |page| {
@@ -29,13 +29,13 @@ async fn two_hashes_are_compared_on_dropped_keys_and_their_link_reopens() -> Res
         settled(page).await?;
         eventually(async || {
             ensure!(
-                pixels::painted(page, "#hash-yours canvas").await?,
+                pixels::is_painted(page, "#hash-yours canvas").await?,
                 "no ring"
             );
             Ok(())
         })
         .await?;
-        assert_sound(page, ".hash-results", false, "on a laptop").await?;
+        assert_layout(page, ".hash-results", false, "on a laptop").await?;
         page.assert_accessible().await?;
 
         run(page, "def hash(key):\n    return missing\n").await?;
@@ -66,12 +66,12 @@ async fn two_hashes_are_compared_on_dropped_keys_and_their_link_reopens() -> Res
 
         page.resize(390, 750).await?;
         page.open(link.as_str().context("a link")?).await?;
-        until_written(page, "sum(key").await?;
+        until_editor_has(page, "sum(key").await?;
         page.wait_for_text("#hash-yours .hash-groups", "<b>no")
             .await?;
         page.wait_for_text("#hash-theirs", "0 collisions").await?;
         settled(page).await?;
-        assert_sound(page, ".hash-results", false, "on a phone").await?;
+        assert_layout(page, ".hash-results", false, "on a phone").await?;
         page.assert_accessible().await?;
 
         a_column_is_chosen_and_a_paste_keeps_typed_keys(page).await?;

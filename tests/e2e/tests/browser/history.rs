@@ -3,9 +3,9 @@
 use anyhow::Result;
 use faultline_e2e::{Visit, visit};
 
-use super::code::{HASH, until_written, write};
+use super::code::{HASH, until_editor_has, write};
 use super::support::keyboard::press;
-use super::support::layout::assert_sound;
+use super::support::layout::assert_layout;
 use super::support::{lesson, saved};
 
 #[tokio::test]
@@ -13,11 +13,11 @@ async fn no_answer_keystroke_or_second_tab_destroys_a_program() -> Result<()> {
     visit("history", Visit::default(), async |page| {
         let mine = "def hash(key): return 31";
         let other = "# from another tab";
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         lesson::open(page, HASH).await?;
         write(page, mine).await?;
-        lesson::go_on(page).await?;
-        until_written(page, "ord(").await?;
+        lesson::complete_step(page).await?;
+        until_editor_has(page, "ord(").await?;
         page.click("#code-editor").await?;
         press(page, ['#']).await?;
 
@@ -27,7 +27,7 @@ async fn no_answer_keystroke_or_second_tab_destroys_a_program() -> Result<()> {
         page.resize(1280, 800).await?;
         lesson::open(page, HASH).await?;
         page.click("#code-own").await?;
-        until_written(page, mine).await?;
+        until_editor_has(page, mine).await?;
         write(page, other).await?;
         page.client.close_window().await?;
         page.client.switch_to_window(first).await?;
@@ -35,16 +35,16 @@ async fn no_answer_keystroke_or_second_tab_destroys_a_program() -> Result<()> {
         page.click("#code-history").await?;
         page.wait_for_text("#history-code", other).await?;
         page.assert_accessible().await?;
-        assert_sound(page, "#history-dialog", false, "the history").await?;
+        assert_layout(page, "#history-dialog", false, "the history").await?;
         page.click(".versions label:nth-child(3)").await?;
         page.click("#history-restore").await?;
-        until_written(page, mine).await?;
+        until_editor_has(page, mine).await?;
         page.until("!document.querySelector('dialog, #code-own')")
             .await?;
 
         page.click("#more summary").await?;
         page.click("#backup").await?;
-        let (_, backup) = saved::by(page, "#save-progress").await?;
+        let (_, backup) = saved::download_by_clicking(page, "#save-progress").await?;
         let backup: serde_json::Value = serde_json::from_str(&backup)?;
         assert_eq!(backup["storage"]["faultline.code.13-hash"], mine);
         Ok(())

@@ -10,7 +10,7 @@ use faultline_lessons::read_folder;
 use serde_json::json;
 
 use super::support::course::{self, COURSE, checkout};
-use super::support::keyboard::{Key, press, press_deliberately};
+use super::support::keyboard::{Key, press, press_after_pause};
 use super::support::lesson::{self, content};
 use super::support::stage::{drag, middle};
 use super::support::{clock, route};
@@ -24,8 +24,8 @@ async fn a_newcomer_looks_around_and_then_follows_a_path() -> Result<()> {
         clock::stop_frames(page).await?;
         page.open("").await?;
         take_the_tour(page).await.context("the tour")?;
-        look_at_the_paths(page).await.context("the paths")?;
-        look_at_the_course(page).await.context("the whole course")?;
+        check_the_paths(page).await.context("the paths")?;
+        check_the_course(page).await.context("the whole course")?;
         search(page).await.context("the search")?;
         follow_a_path(page).await.context("the chosen path")?;
         continue_a_lesson(page).await.context("Continue")
@@ -61,7 +61,7 @@ async fn take_the_tour(page: &Page) -> Result<()> {
     page.run("window.frameMs = 0;").await.map(drop)
 }
 
-async fn look_at_the_paths(page: &Page) -> Result<()> {
+async fn check_the_paths(page: &Page) -> Result<()> {
     page.wait_for("#path-key-ideas[aria-pressed=true]").await?;
     page.until("document.querySelectorAll('.tile').length <= 10")
         .await?;
@@ -80,10 +80,10 @@ async fn look_at_the_paths(page: &Page) -> Result<()> {
 }
 
 /// Checks that the home page lists every lesson, and that no track has a lone tile on its last row.
-async fn look_at_the_course(page: &Page) -> Result<()> {
+async fn check_the_course(page: &Page) -> Result<()> {
     const LISTED: &str = "return [...document.querySelectorAll('[data-lesson]')]
         .map((one) => `#/${one.dataset.lesson}`).sort();";
-    const LONELY: &str = "return [...document.querySelectorAll('.track ul > :last-child')]
+    const LONE_TILES: &str = "return [...document.querySelectorAll('.track ul > :last-child')]
         .filter((tile) => tile.offsetTop !== tile.previousElementSibling.offsetTop)
         .filter((tile) => tile.offsetWidth < tile.parentElement.offsetWidth - 1)
         .map((tile) => tile.dataset.lesson);";
@@ -96,7 +96,7 @@ async fn look_at_the_course(page: &Page) -> Result<()> {
     assert_eq!(page.run(LISTED).await?, json!(all));
     for width in [390, 768, 1024, 1366, 1920] {
         page.resize(width, 800).await?;
-        assert_eq!(page.run(LONELY).await?, json!([]), "at {width}");
+        assert_eq!(page.run(LONE_TILES).await?, json!([]), "at {width}");
     }
     page.click("#path-write-the-code").await?;
     page.wait_for(".path [data-lesson='31-echo']").await?;
@@ -133,7 +133,7 @@ async fn follow_a_path(page: &Page) -> Result<()> {
 
 async fn continue_a_lesson(page: &Page) -> Result<()> {
     route::to_lesson(page, "#/17-agreement").await?;
-    lesson::go_on(page).await?;
+    lesson::complete_step(page).await?;
     page.open("").await?;
     page.wait_for_text("#begin[href^='#/17-agreement']", "Continue: ")
         .await?;
@@ -146,8 +146,12 @@ async fn continue_a_lesson(page: &Page) -> Result<()> {
 async fn the_home_page_reviews_missed_questions_and_counts_goals() -> Result<()> {
     let right = right_answers()?;
     visit("home-review", Visit::default(), async |page| {
-        ask_a_room(page, right[0]).await.context("presenting")?;
-        miss_the_second(page, right).await.context("the quiz")?;
+        ask_in_presenter_mode(page, right[0])
+            .await
+            .context("presenting")?;
+        miss_the_second_question(page, right)
+            .await
+            .context("the quiz")?;
         review(page).await.context("the review")?;
         count_goals(page).await.context("the goals")
     })
@@ -173,22 +177,22 @@ async fn check_yourself(page: &Page) -> Result<()> {
 }
 
 /// In presenter mode, the right answer is shown and nothing is saved.
-async fn ask_a_room(page: &Page, right: char) -> Result<()> {
+async fn ask_in_presenter_mode(page: &Page, right: char) -> Result<()> {
     const MARKED: &str = "const options = [...document.querySelectorAll('.ballot')];
         return 'abcd'[options.findIndex((one) => one.matches('.right'))];";
     lesson::open(page, LAST_STEP_OF_BULLY).await?;
     press(page, ['f']).await?;
     page.wait_for(".room").await?;
     check_yourself(page).await?;
-    press_deliberately(page, Key::PageDown).await?;
+    press_after_pause(page, Key::PageDown).await?;
     page.wait_for(".ballot.right").await?;
     assert_eq!(page.run(MARKED).await?, json!(right));
-    press_deliberately(page, Key::PageDown).await?;
+    press_after_pause(page, Key::PageDown).await?;
     page.wait_for(".closing:not(:has(.ballot.right))").await?;
     page.click(".closing .row > .quiet").await?;
     page.wait_for("#slide:not(:has(.closing))").await?;
     page.wait_for_text("#recap-page", "Page 1 of").await?;
-    press_deliberately(page, Key::PageDown).await?;
+    press_after_pause(page, Key::PageDown).await?;
     page.wait_for_text("#recap-page", "Page 2 of").await?;
     page.until(
         "((pages) => pages.scrollLeft > 0 && pages.scrollHeight <= pages.clientHeight)(
@@ -218,7 +222,7 @@ async fn answer(page: &Page, key: char, right: char) -> Result<()> {
     Ok(())
 }
 
-async fn miss_the_second(page: &Page, right: [char; 3]) -> Result<()> {
+async fn miss_the_second_question(page: &Page, right: [char; 3]) -> Result<()> {
     route::to_lesson(page, LAST_STEP_OF_BULLY).await?;
     check_yourself(page).await?;
     page.until("!document.querySelector('.recap')").await?;

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::support::cli::faultline_output;
 use super::support::clock;
-use super::support::goal::{open, ready};
+use super::support::goal::{open, until_ready};
 use super::support::keyboard::{Key, press, tab_to};
 use super::support::lesson::{self, content};
 
@@ -15,7 +15,7 @@ const INCIDENT: &str = "91-table-errors";
 async fn choose(page: &Page, command: &str) -> Result<()> {
     page.click(&format!(".option-card[data-move='{command}']"))
         .await?;
-    ready(page).await
+    until_ready(page).await
 }
 
 async fn the_cause_is_found_by_keyboard(page: &Page) -> Result<()> {
@@ -67,7 +67,7 @@ async fn two_rows_of_buttons_never_cover_the_focus(page: &Page) -> Result<()> {
 async fn on_a_phone_the_cause_is_found_by_keyboard_and_the_focus_stays_in_sight() -> Result<()> {
     let phone = Visit {
         size: (390, 750),
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     };
     visit("incident-diagnosis", phone, async |page| {
@@ -101,7 +101,7 @@ async fn a_console_that_does_not_load_gives_nothing_away(page: &Page) -> Result<
     block(&[]).await?;
     page.click("#retry").await?;
     page.wait_for_text("#alert", "Alert:").await?;
-    ready(page).await
+    until_ready(page).await
 }
 
 /// Returns the number of requests that have failed.
@@ -110,7 +110,7 @@ async fn a_response_is_scored_and_graded(page: &Page) -> Result<String> {
     page.wait_for_text("[data-kind=action]", "Restart").await?;
     page.assert_accessible().await?;
     page.click("#goal-undo").await?;
-    ready(page).await?;
+    until_ready(page).await?;
     for command in ["suspend Ops", "grow Ops", "allow Ops"] {
         choose(page, command).await?;
     }
@@ -156,11 +156,11 @@ async fn the_post_mortem_and_a_lessons_recap_lead_to_each_other(page: &Page) -> 
 
 #[tokio::test]
 async fn a_shift_leads_from_the_briefing_to_the_post_mortem() -> Result<()> {
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("incident-response", still, async |page| {
+    visit("incident-response", reduced_motion, async |page| {
         clock::hurry_frames(page).await?;
         the_first_step_needs_no_console_and_hides_the_trigger(page)
             .await

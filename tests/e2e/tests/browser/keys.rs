@@ -3,7 +3,7 @@
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
-use super::support::keyboard::{self, Key, is_on, press, tab_to};
+use super::support::keyboard::{self, Key, has_focus, press, tab_to};
 use super::support::lesson::{self, SHARDING};
 use super::support::{clock, layout};
 
@@ -18,7 +18,7 @@ async fn the_page_is_worked_by_keyboard() -> Result<()> {
         clock::stop_frames(page).await?;
         lesson::open(page, "#/09-bully?step=mended").await?;
         press(page, ['k']).await?;
-        ensure!(!lesson::plays(page).await?, "letter keys are on again");
+        ensure!(!lesson::is_playing(page).await?, "letter keys are on again");
         (space_plays_rather_than_pressing_a_clicked_button(page).await).context("after a click")
     })
     .await
@@ -44,7 +44,7 @@ async fn every_control_is_reached(page: &Page) -> Result<()> {
     page.wait_for("#help-dialog[open]:not(:has([aria-busy]))")
         .await?;
     page.assert_accessible().await?;
-    layout::assert_sound(page, "#help-dialog", false, "the help").await?;
+    layout::assert_layout(page, "#help-dialog", false, "the help").await?;
     press(page, [Key::Escape.into()]).await?;
     page.wait_for("#more-toggle:focus").await?;
     for control in ["#mechanism .target", "#go", "#jump"] {
@@ -83,7 +83,7 @@ async fn a_dialog_gives_the_focus_back(page: &Page, button: &str, dialog: &str) 
             .await?;
         if close == "Escape" {
             page.assert_accessible().await?;
-            layout::assert_sound(page, dialog, false, dialog).await?;
+            layout::assert_layout(page, dialog, false, dialog).await?;
             press(page, [Key::Escape.into()]).await?;
         } else {
             tab_to(page, &format!("{dialog} [aria-label='Close']")).await?;
@@ -91,7 +91,7 @@ async fn a_dialog_gives_the_focus_back(page: &Page, button: &str, dialog: &str) 
         }
         page.wait_for(&format!("body:not(:has({dialog}))")).await?;
         ensure!(
-            is_on(page, button).await?,
+            has_focus(page, button).await?,
             "closed by {close}, {dialog} leaves the focus on {:?}, not on {button}",
             keyboard::focus(page).await?.name
         );
@@ -105,11 +105,14 @@ async fn letters_work_on_other_keyboards(page: &Page) -> Result<()> {
     press(page, ['q']).await?;
     page.run("document.dispatchEvent(new KeyboardEvent('keydown', { key: 'л', code: 'KeyK' }));")
         .await?;
-    ensure!(lesson::plays(page).await?, "the key of K does not play");
+    ensure!(
+        lesson::is_playing(page).await?,
+        "the key of K does not play"
+    );
     lesson::until_changed(page, "[data-time]", &before).await?;
     press(page, ['k']).await?;
-    ensure!(!lesson::plays(page).await?, "K does not pause");
-    lesson::frames(page).await?;
+    ensure!(!lesson::is_playing(page).await?, "K does not pause");
+    lesson::until_painted(page).await?;
     ensure!(lesson::time(page).await? != before, "time did not run");
     Ok(())
 }
@@ -120,9 +123,9 @@ async fn letters_can_be_switched_off(page: &Page) -> Result<()> {
     page.click("#letter-keys").await?;
     page.run("document.activeElement.blur()").await?;
     press(page, ['k']).await?;
-    ensure!(!lesson::plays(page).await?, "a letter still plays");
+    ensure!(!lesson::is_playing(page).await?, "a letter still plays");
     press(page, [' ']).await?;
-    ensure!(lesson::plays(page).await?, "Space does not play");
+    ensure!(lesson::is_playing(page).await?, "Space does not play");
     Ok(())
 }
 
@@ -130,7 +133,7 @@ async fn space_plays_rather_than_pressing_a_clicked_button(page: &Page) -> Resul
     page.click("#back").await?;
     let before = lesson::step(page).await?;
     press(page, [' ']).await?;
-    ensure!(lesson::plays(page).await?, "Space does not play");
+    ensure!(lesson::is_playing(page).await?, "Space does not play");
     ensure!(lesson::step(page).await? == before, "Space goes back");
     Ok(())
 }

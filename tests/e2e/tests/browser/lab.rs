@@ -1,5 +1,6 @@
-//! A lab: the instructor's lesson, the lab view and a student. The room is a rehearsal, which uses
-//! no broker, because the lecture's test covers the broker.
+//! Tests a live room's lab, in which an instructor watches students work, with three windows: the
+//! instructor's lesson, the lab view and a student. The room is a rehearsal, which uses no broker,
+//! because `lecture.rs` covers the broker.
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::fantoccini::key::Key;
@@ -49,7 +50,7 @@ async fn fail_and_ask_for_help(page: &Page) -> Result<()> {
     clock::hurry_frames(page).await?;
     page.click("#lab-agree").await?;
     page.wait_for("#lab-bar[data-sharing]").await?;
-    lesson::shown(page).await?;
+    lesson::until_shown(page).await?;
     goal::open(page, "#/06-quorums?step=in-both").await?;
     goal::make_move(page, "Alice.2", "hold Alice.2").await?;
     goal::finish(page).await?;
@@ -88,11 +89,11 @@ fn in_replay(selector: &str) -> String {
 
 #[tokio::test]
 async fn a_stuck_student_is_seen_replayed_and_forgotten() -> Result<()> {
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("lab", still, async |page| {
+    visit("lab", reduced_motion, async |page| {
         let go_to =
             async |window: &WindowHandle| page.client.switch_to_window(window.clone()).await;
         let projector = page.client.window().await?;

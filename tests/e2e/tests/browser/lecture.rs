@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::fantoccini::wd::WindowHandle;
 use faultline_e2e::{Broker, Page, Visit, visit};
 
-use super::support::keyboard::{Key, press, press_deliberately, skip_to_the_answer};
+use super::support::keyboard::{Key, press, press_after_pause, skip_to_the_answer};
 use super::support::{clock, lesson};
 
 /// A step with a prediction whose first option is right.
@@ -12,7 +12,7 @@ const PREDICTION: &str = "#/06-quorums?step=one-down";
 const DECISION: &str = "#/17-agreement?step=restriction";
 const DIALOG: &str = "document.getElementById('live-room')?.contentDocument";
 
-struct Hall<'a> {
+struct Lecture<'a> {
     page: &'a Page,
     projector: WindowHandle,
     phones: Vec<WindowHandle>,
@@ -22,7 +22,7 @@ struct Hall<'a> {
 async fn a_class_votes_through_reloads_and_a_broker_restart() -> Result<()> {
     let projector = Visit {
         size: (1280, 720),
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     };
     visit("lecture", projector, async |page| {
@@ -34,14 +34,15 @@ async fn a_class_votes_through_reloads_and_a_broker_restart() -> Result<()> {
         press(page, ['f']).await?;
         page.wait_for(".reminder").await?;
         page.assert_clean().await?;
-        let hall = Hall::open(page, &broker).await.context("joining")?;
-        hall.first_vote(&mut broker)
+        let lecture = Lecture::open(page, &broker).await.context("joining")?;
+        lecture
+            .first_vote(&mut broker)
             .await
             .context("the first vote")?;
-        hall.second_vote().await.context("the second vote")?;
-        hall.decision().await.context("the next lesson")?;
-        hall.second_tab().await.context("a second tab")?;
-        hall.end().await.context("ending the room")?;
+        lecture.second_vote().await.context("the second vote")?;
+        lecture.decision().await.context("the next lesson")?;
+        lecture.second_tab().await.context("a second tab")?;
+        lecture.end().await.context("ending the room")?;
         page.assert_clean_apart_from(Some(&broker)).await
     })
     .await
@@ -66,7 +67,7 @@ pub async fn press_in_dialog(page: &Page, controls: &[&str]) -> Result<()> {
     Ok(())
 }
 
-impl<'a> Hall<'a> {
+impl<'a> Lecture<'a> {
     async fn open(page: &'a Page, broker: &Broker) -> Result<Self> {
         let projector = page.client.window().await?;
         press(page, ['i']).await?;
@@ -98,58 +99,65 @@ impl<'a> Hall<'a> {
         })
     }
 
-    async fn at(&self, window: &WindowHandle) -> Result<&Page> {
+    async fn switch_to(&self, window: &WindowHandle) -> Result<&Page> {
         self.page.client.switch_to_window(window.clone()).await?;
         Ok(self.page)
     }
 
-    async fn shows(&self, selector: &str, words: &str) -> Result<()> {
-        let page = self.at(&self.projector).await?;
-        page.wait_for_text(selector, words).await.map(drop)
+    async fn projector_shows(&self, selector: &str, expected_text: &str) -> Result<()> {
+        let page = self.switch_to(&self.projector).await?;
+        page.wait_for_text(selector, expected_text).await.map(drop)
     }
 
     async fn forward_to(&self, status: &str) -> Result<()> {
-        press_deliberately(self.at(&self.projector).await?, Key::PageDown).await?;
-        self.shows("#vote-status", status).await
+        press_after_pause(self.switch_to(&self.projector).await?, Key::PageDown).await?;
+        self.projector_shows("#vote-status", status).await
     }
 
-    /// Options are counted from 1.
+    /// Taps an option on a phone. Options are counted from 1.
     async fn tap(&self, phone: usize, option: usize) -> Result<()> {
-        let page = self.at(&self.phones[phone]).await?;
+        let page = self.switch_to(&self.phones[phone]).await?;
         page.click(&format!(".option:nth-child({option}):enabled"))
             .await
     }
 
-    async fn receipt(&self, phone: usize) -> Result<()> {
-        let page = self.at(&self.phones[phone]).await?;
+    async fn until_received(&self, phone: usize) -> Result<()> {
+        let page = self.switch_to(&self.phones[phone]).await?;
         page.wait_for_text("#receipt", "Received.").await.map(drop)
     }
 
     async fn first_vote(&self, broker: &mut Broker) -> Result<()> {
         self.forward_to("First vote").await?;
         self.tap(0, 3).await?;
-        self.receipt(0).await?;
+        self.until_received(0).await?;
         self.page.client.refresh().await?;
         self.page
             .wait_for(".option:nth-child(3)[aria-pressed=true]")
             .await?;
         self.tap(0, 2).await?;
-        self.receipt(0).await?;
+        self.until_received(0).await?;
 
-        self.at(&self.projector).await?.client.refresh().await?;
-        self.shows(".room #turnout", "1 of 3").await?;
+        self.switch_to(&self.projector)
+            .await?
+            .client
+            .refresh()
+            .await?;
+        self.projector_shows(".room #turnout", "1 of 3").await?;
 
-        self.at(&self.phones[1]).await?.wait_for(".option").await?;
+        self.switch_to(&self.phones[1])
+            .await?
+            .wait_for(".option")
+            .await?;
         broker.stop();
-        self.shows("#turnout", "Reconnecting").await?;
+        self.projector_shows("#turnout", "Reconnecting").await?;
         self.forward_to("Answers may be waiting").await?;
         self.tap(1, 1).await?;
         let receipt = self.page.text("#receipt").await?;
         ensure!(!receipt.contains("Received"), "without a broker: {receipt}");
         broker.restart()?;
-        self.receipt(1).await?;
+        self.until_received(1).await?;
         self.tap(2, 2).await?;
-        self.shows("#turnout", "3 of 3").await?;
+        self.projector_shows("#turnout", "3 of 3").await?;
         self.page
             .wait_for("#vote:not(:has(.vote-bar, .right)) ~ .join-corner img")
             .await?;
@@ -161,12 +169,12 @@ impl<'a> Hall<'a> {
             self.forward_to(status).await?;
         }
         for (phone, option) in [1, 1, 3].into_iter().enumerate() {
-            let page = self.at(&self.phones[phone]).await?;
+            let page = self.switch_to(&self.phones[phone]).await?;
             page.wait_for_text("body", "Second vote").await?;
             self.tap(phone, option).await?;
         }
-        self.shows("#turnout", "3 of 3").await?;
-        press_deliberately(self.page, Key::PageDown).await?;
+        self.projector_shows("#turnout", "3 of 3").await?;
+        press_after_pause(self.page, Key::PageDown).await?;
         let shares = "[...document.querySelectorAll('.vote-chart .vote-bar')]
             .map((bar) => bar.textContent).join() === '33%,67%,67%,0%,0%,33%'";
         self.page.until(shares).await
@@ -174,12 +182,12 @@ impl<'a> Hall<'a> {
 
     async fn decision(&self) -> Result<()> {
         lesson::follow(self.page, DECISION).await?;
-        self.shows("#go", "Open the vote").await?;
+        self.projector_shows("#go", "Open the vote").await?;
         self.forward_to("First vote").await?;
         self.tap(0, 1).await?;
-        self.shows("#turnout", "1 of 3").await?;
+        self.projector_shows("#turnout", "1 of 3").await?;
         skip_to_the_answer(self.page).await?;
-        self.shows("#vote-status", "The room chose “Grant the vote”")
+        self.projector_shows("#vote-status", "The room chose “Grant the vote”")
             .await
     }
 
@@ -187,16 +195,16 @@ impl<'a> Hall<'a> {
     async fn second_tab(&self) -> Result<()> {
         let tab = self.page.client.new_window(true).await?.handle;
         let address = self.page.client.current_url().await?;
-        let page = self.at(&tab).await?;
+        let page = self.switch_to(&tab).await?;
         page.client.goto(address.as_str()).await?;
-        lesson::shown(page).await?;
+        lesson::until_shown(page).await?;
         press(page, ['f']).await?;
         enter_dialog(page, "#move").await?;
         press_in_dialog(page, &["#close"]).await?;
-        self.at(&tab).await?;
+        self.switch_to(&tab).await?;
         page.wait_for_text(".join-corner", "another tab").await?;
         page.client.close_window().await?;
-        self.shows(".join-corner", "join").await
+        self.projector_shows(".join-corner", "join").await
     }
 
     async fn end(&self) -> Result<()> {
@@ -207,7 +215,7 @@ impl<'a> Hall<'a> {
         page.keys(&format!("{}i", Key::Shift)).await?;
         enter_dialog(page, "#csv").await?;
         press_in_dialog(page, &["#csv", "#end", "#end-confirm"]).await?;
-        self.at(&self.projector).await?;
+        self.switch_to(&self.projector).await?;
         for row in [
             ",2,A,Only R = W = 1,yes,2,3,2,",
             ",1,A,Grant the vote,no,1,1,1,",
@@ -217,12 +225,12 @@ impl<'a> Hall<'a> {
         }
         page.wait_for(".room:not(:has(.join-corner))").await?;
         for phone in &self.phones {
-            self.at(phone)
+            self.switch_to(phone)
                 .await?
                 .wait_for_text("body", "The room has ended.")
                 .await?;
             page.client.close_window().await?;
         }
-        self.at(&self.projector).await.map(drop)
+        self.switch_to(&self.projector).await.map(drop)
     }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::support::cli::faultline;
 use super::support::lesson::{self, Moment};
-use super::support::run::{make_a_run, shared};
+use super::support::run::{copy_share_link, make_a_run};
 
 /// Runs a link again by the command line.
 pub(super) fn replay(link: &str) -> Result<Value> {
@@ -23,7 +23,7 @@ async fn figures(page: &Page) -> Result<Value> {
 }
 
 /// A run as the page showed it when its link was made.
-struct Made {
+struct SharedRun {
     link: String,
     moment: Moment,
     figures: Value,
@@ -31,14 +31,14 @@ struct Made {
 
 #[tokio::test]
 async fn a_link_is_the_run_everywhere() -> Result<()> {
-    let mut made = None;
+    let mut shared_run = None;
     visit("link-made", Visit::default(), async |page| {
-        made = Some(make_a_link(page).await?);
+        shared_run = Some(make_a_link(page).await?);
         Ok(())
     })
     .await?;
-    let made = made.context("no link")?;
-    replays_natively(&made).context("the command line")?;
+    let shared_run = shared_run.context("no link")?;
+    replays_natively(&shared_run).context("the command line")?;
 
     // A browser that has never seen the page, on another host, where the site has a folder.
     let in_a_folder = Visit {
@@ -46,7 +46,7 @@ async fn a_link_is_the_run_everywhere() -> Result<()> {
         ..Visit::default()
     };
     visit("link-opened", in_a_folder, async |page| {
-        opens_the_same(page, &made).await?;
+        opens_the_same(page, &shared_run).await?;
         keeps_a_followed_link(page)
             .await
             .context("following a link")
@@ -54,10 +54,10 @@ async fn a_link_is_the_run_everywhere() -> Result<()> {
     .await
 }
 
-async fn make_a_link(page: &Page) -> Result<Made> {
+async fn make_a_link(page: &Page) -> Result<SharedRun> {
     make_a_run(page).await?;
     let moment = lesson::moment(page).await?;
-    let link = shared(page).await?;
+    let link = copy_share_link(page).await?;
     let fingerprint = lesson::content(page, "[data-fingerprint='shared']").await?;
     ensure!(
         fingerprint == moment.fingerprint,
@@ -68,7 +68,7 @@ async fn make_a_link(page: &Page) -> Result<Made> {
         address == link,
         "the address bar has {address}, the link is {link}"
     );
-    Ok(Made {
+    Ok(SharedRun {
         link,
         moment,
         figures: figures(page).await?,
@@ -76,19 +76,19 @@ async fn make_a_link(page: &Page) -> Result<Made> {
 }
 
 /// The command line has the same fingerprint and figures.
-fn replays_natively(made: &Made) -> Result<()> {
-    let native = replay(&made.link)?;
+fn replays_natively(shared_run: &SharedRun) -> Result<()> {
+    let native = replay(&shared_run.link)?;
     ensure!(
-        native["fingerprint"] == made.moment.fingerprint.as_str(),
+        native["fingerprint"] == shared_run.moment.fingerprint.as_str(),
         "the page has {}, faultline replay {} has {}",
-        made.moment.fingerprint,
-        made.link,
+        shared_run.moment.fingerprint,
+        shared_run.link,
         native["fingerprint"]
     );
     let panes = native["panes"].as_array().context("no panes")?;
     for pane in panes {
         let metrics = &pane["metrics"];
-        for row in made.figures.as_array().context("no figures")? {
+        for row in shared_run.figures.as_array().context("no figures")? {
             if row[0] != pane["pane"] {
                 continue;
             }
@@ -112,20 +112,26 @@ fn replays_natively(made: &Made) -> Result<()> {
     Ok(())
 }
 
-async fn opens_the_same(page: &Page, made: &Made) -> Result<()> {
-    let (_, part) = made.link.split_once('#').context("no fragment")?;
-    lesson::open_with_figures(page, &format!("#{part}")).await?;
-    let here = lesson::moment(page).await?;
-    let there = &made.moment;
-    ensure!(here == *there, "made as {there:?}\nopened as {here:?}");
-    let here = figures(page).await?;
-    let there = &made.figures;
-    ensure!(here == *there, "made with {there}\nopened with {here}");
-    let again = shared(page).await?;
+async fn opens_the_same(page: &Page, shared_run: &SharedRun) -> Result<()> {
+    let (_, fragment) = shared_run.link.split_once('#').context("no fragment")?;
+    lesson::open_with_figures(page, &format!("#{fragment}")).await?;
+    let opened = lesson::moment(page).await?;
+    let original = &shared_run.moment;
+    ensure!(
+        opened == *original,
+        "made as {original:?}\nopened as {opened:?}"
+    );
+    let opened = figures(page).await?;
+    let original = &shared_run.figures;
+    ensure!(
+        opened == *original,
+        "made with {original}\nopened with {opened}"
+    );
+    let reshared = copy_share_link(page).await?;
     ensure!(
         // Only a published site has a page for each lesson.
-        again.replace("/05-sharding.html#", "/#") == format!("{}#{part}", page.site()),
-        "shared again it is {again}"
+        reshared.replace("/05-sharding.html#", "/#") == format!("{}#{fragment}", page.site()),
+        "shared again it is {reshared}"
     );
     page.click("#close").await?;
     page.until("!document.querySelector('dialog')").await

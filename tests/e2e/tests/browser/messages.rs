@@ -13,18 +13,19 @@ use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, SHARDING, open_panel};
 use super::support::pixels;
 
-/// A screen with room for both. Smooth scrolling would move an element away from a click.
-fn roomy() -> Visit {
+/// A screen with room for the diagram and the log. Motion is reduced, because smooth scrolling
+/// would move an element away from a click.
+fn large_screen() -> Visit {
     Visit {
         size: (1440, 900),
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     }
 }
 
 #[tokio::test]
 async fn the_diagram_is_worked_by_mouse_and_keyboard() -> Result<()> {
-    visit("messages", roomy(), async |page| {
+    visit("messages", large_screen(), async |page| {
         open(page).await?;
         (hit_testing_matches_the_drawing_at_every_window_size(page).await).context("pointing")?;
         (an_arrow_dragged_later_is_a_message_delayed(page).await).context("dragging")?;
@@ -37,7 +38,7 @@ async fn the_diagram_is_worked_by_mouse_and_keyboard() -> Result<()> {
 
 #[tokio::test]
 async fn the_log_is_searched_and_read() -> Result<()> {
-    visit("messages-log", roomy(), async |page| {
+    visit("messages-log", large_screen(), async |page| {
         open(page).await?;
         (the_log_is_searched_and_linked_with_the_diagram(page).await).context("searching")?;
         lesson::reopen(page, SHARDING).await?;
@@ -76,21 +77,21 @@ async fn open(page: &Page) -> Result<()> {
         page.click("#st-closer").await?;
     }
     eventually(async || {
-        let is_painted = pixels::painted(page, "#space-time").await?;
+        let is_painted = pixels::is_painted(page, "#space-time").await?;
         ensure!(is_painted, "the diagram stays blank");
         Ok(())
     })
     .await?;
-    lesson::frames(page).await
+    lesson::until_painted(page).await
 }
 
 /// Waits until the commands on the timeline contain a word, or do not.
-async fn until(page: &Page, word: &str, there: bool) -> Result<()> {
+async fn until(page: &Page, word: &str, is_present: bool) -> Result<()> {
     eventually(async || {
-        let done = lesson::done(page).await?;
+        let commands = lesson::timeline_commands(page).await?;
         ensure!(
-            done.contains(word) == there,
-            "{word:?} among the commands should be {there}, but they are: {done}"
+            commands.contains(word) == is_present,
+            "{word:?} among the commands should be {is_present}, but they are: {commands}"
         );
         Ok(())
     })
@@ -119,29 +120,29 @@ async fn undo(page: &Page) -> Result<()> {
 
 async fn an_arrow_dragged_later_is_a_message_delayed(page: &Page) -> Result<()> {
     let before = lesson::time(page).await?;
-    let place = page.run(FIND_HEAD).await?;
-    let at = |index: usize| place[index].as_f64().context("no arrow has a head");
+    let offset = page.run(FIND_HEAD).await?;
+    let at = |index: usize| offset[index].as_f64().context("no arrow has a head");
     let (x, y) = (at(0)?.round(), at(1)?.round());
     let canvas = page.wait_for("#space-time").await?;
-    let there = |x: f64, y: f64| PointerAction::MoveToElement {
+    let move_to = |x: f64, y: f64| PointerAction::MoveToElement {
         element: canvas.clone(),
         duration: Some(Duration::from_millis(40)),
         x,
         y,
     };
-    let hold = |to: (f64, f64)| {
+    let drag_to = |to: (f64, f64)| {
         MouseActions::new("mouse".to_owned())
-            .then(there(x, y))
+            .then(move_to(x, y))
             .then(PointerAction::Down {
                 button: MOUSE_BUTTON_LEFT,
             })
-            .then(there(to.0 / 2.0 + x / 2.0, to.1 / 2.0 + y / 2.0))
-            .then(there(to.0, to.1))
+            .then(move_to(to.0 / 2.0 + x / 2.0, to.1 / 2.0 + y / 2.0))
+            .then(move_to(to.0, to.1))
             .then(PointerAction::Up {
                 button: MOUSE_BUTTON_LEFT,
             })
     };
-    page.client.perform_actions(hold((x + 70.0, y))).await?;
+    page.client.perform_actions(drag_to((x + 70.0, y))).await?;
     until(page, "delay ", true).await?;
     let late = lesson::time(page).await?;
     ensure!(late == before, "time has moved to {late}");
@@ -151,7 +152,7 @@ async fn an_arrow_dragged_later_is_a_message_delayed(page: &Page) -> Result<()> 
 
     // Dragging it off its lane drops the message.
     page.client
-        .perform_actions(hold((x - 4.0, y + 60.0)))
+        .perform_actions(drag_to((x - 4.0, y + 60.0)))
         .await?;
     until(page, "drop ", true).await?;
     undo(page).await?;
@@ -188,7 +189,7 @@ async fn the_keys_do_what_the_mouse_does(page: &Page) -> Result<()> {
         until(page, word, false).await?;
     }
 
-    // By the form, with a time typed in.
+    // Delay the message through the form, with a typed time.
     page.click("#st-delay").await?;
     let field = page.wait_for("#st-later").await?;
     page.run("document.getElementById('st-later').select()")
@@ -216,7 +217,7 @@ async fn press_with_shift(page: &Page, key: char) -> Result<()> {
 }
 
 /// The id of the selected row, and the text of one of its cells.
-async fn current(page: &Page, class: &str) -> Result<(String, String)> {
+async fn selected_row(page: &Page, class: &str) -> Result<(String, String)> {
     let script = format!(
         "const row = document.querySelector('.log-row[aria-selected=\"true\"]');
         return row && [row.dataset.id, row.querySelector('.{class}').textContent];"
@@ -258,7 +259,7 @@ async fn the_log_is_searched_and_linked_with_the_diagram(page: &Page) -> Result<
     page.run("document.getElementById('log-body').focus()")
         .await?;
     press(page, [Key::End.into(), Key::Up.into()]).await?;
-    let (_, message) = current(page, "log-message").await?;
+    let (_, message) = selected_row(page, "log-message").await?;
     let (id, _) = message.split_once(' ').context("no message's name")?;
     open_panel(page, "#tab-messages").await?;
     page.wait_for_text(".st-name", id).await?;
@@ -271,7 +272,7 @@ async fn the_log_is_searched_and_linked_with_the_diagram(page: &Page) -> Result<
     lesson::until_changed(page, ".st-name", &selected).await?;
     let name = page.text(".st-name").await?;
     open_panel(page, "#tab-log").await?;
-    let (_, message) = current(page, "log-message").await?;
+    let (_, message) = selected_row(page, "log-message").await?;
     let (id, _) = message.split_once(' ').context("no message's name")?;
     ensure!(
         name.contains(id),
@@ -283,22 +284,22 @@ async fn the_log_is_searched_and_linked_with_the_diagram(page: &Page) -> Result<
     page.run("document.getElementById('log-body').focus()")
         .await?;
     press(page, [Key::End.into()]).await?;
-    let (effect, cause) = current(page, "log-cause").await?;
+    let (effect, cause) = selected_row(page, "log-cause").await?;
     press(page, ['c']).await?;
     page.wait_for(&format!(
         ".log-row[aria-selected='true']:not([data-id='{effect}'])"
     ))
     .await?;
-    let (row, time) = current(page, "log-time").await?;
+    let (row, time) = selected_row(page, "log-time").await?;
     ensure!(cause.ends_with(&row), "the cause {cause} is not {row}");
     press(page, [Key::Enter.into()]).await?;
     // "00:00.912345" is 0.9 s on the clock.
     let seconds: f64 = time.rsplit(':').next().unwrap_or_default().parse()?;
-    let wanted = format!("{:.1} s", (seconds * 10.0).floor() / 10.0);
-    page.wait_for_text("[data-time]", &wanted).await?;
-    lesson::rest(page).await?;
+    let expected = format!("{:.1} s", (seconds * 10.0).floor() / 10.0);
+    page.wait_for_text("[data-time]", &expected).await?;
+    lesson::until_paused(page).await?;
     let now = lesson::time(page).await?;
-    ensure!(now == wanted, "sent to {time}, time is {now}");
+    ensure!(now == expected, "sent to {time}, time is {now}");
     Ok(())
 }
 
@@ -381,17 +382,17 @@ const DRAWN_CURSOR: &str = "
         .map((part, axis) => Math.round(part * (axis ? box.height : box.width)));";
 
 async fn hit_testing_matches_the_drawing_at_every_window_size(page: &Page) -> Result<()> {
-    for (width, height) in [(1920, 1080), (2560, 1440), (1000, 800), roomy().size] {
+    for (width, height) in [(1920, 1080), (2560, 1440), (1000, 800), large_screen().size] {
         page.resize(width, height).await?;
         diagram(page).await?;
         let drawn: [f64; 2] = serde_json::from_value(page.run(DRAWN_CURSOR).await?)?;
-        let there = PointerAction::MoveToElement {
+        let move_to = PointerAction::MoveToElement {
             element: page.wait_for("#space-time").await?,
             duration: None,
             x: drawn[0],
             y: drawn[1],
         };
-        let mouse = MouseActions::new("mouse".to_owned()).then(there);
+        let mouse = MouseActions::new("mouse".to_owned()).then(move_to);
         page.client.perform_actions(mouse).await?;
         let shape = "return document.getElementById('space-time').style.cursor;";
         ensure!(
@@ -403,7 +404,7 @@ async fn hit_testing_matches_the_drawing_at_every_window_size(page: &Page) -> Re
 }
 
 async fn the_wheel_scrolls_the_page_and_with_ctrl_it_zooms(page: &Page) -> Result<()> {
-    let turn = |ctrl: bool| {
+    let wheel_script = |ctrl: bool| {
         format!(
             "const canvas = document.getElementById('space-time');
             const turn = new WheelEvent('wheel', {{
@@ -415,20 +416,20 @@ async fn the_wheel_scrolls_the_page_and_with_ctrl_it_zooms(page: &Page) -> Resul
     };
     let before = diagram(page).await?;
     ensure!(
-        page.run(&turn(false)).await? == false,
+        page.run(&wheel_script(false)).await? == false,
         "the page is not scrolled"
     );
     ensure!(diagram(page).await? == before, "the diagram moves");
     ensure!(
-        page.run(&turn(true)).await? == true,
+        page.run(&wheel_script(true)).await? == true,
         "the browser zooms the page"
     );
     until_moved(page, &before).await
 }
 
 async fn only_a_store_gets_a_linearizability_verdict(page: &Page) -> Result<()> {
-    let is_judged = "return !!document.querySelector('#st-answers')";
-    ensure!(page.run(is_judged).await? == false, "sharding is judged");
+    let has_verdict = "return !!document.querySelector('#st-answers')";
+    ensure!(page.run(has_verdict).await? == false, "sharding is judged");
 
     // Waiting for two replicas gives no stale read, but waiting for one does.
     lesson::follow(page, "#/06-quorums?step=compared").await?;

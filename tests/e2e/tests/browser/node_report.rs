@@ -33,7 +33,7 @@ fn report() -> Result<Url> {
 }
 
 #[tokio::test]
-async fn it_works_by_keyboard_and_on_a_phone_without_a_server() -> Result<()> {
+async fn the_report_works_by_keyboard_and_on_a_phone_without_a_server() -> Result<()> {
     let address = report()?;
     visit("node-report", Visit::default(), async |page| {
         page.devtools("Page.navigate", json!({ "url": address.as_str() }))

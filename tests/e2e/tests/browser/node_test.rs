@@ -53,11 +53,11 @@ async fn start(page: &Page, fields: &[(&str, &str)]) -> Result<()> {
     page.click("#test-run").await
 }
 
-async fn until_reported(page: &Page, words: &str) -> Result<()> {
+async fn until_reported(page: &Page, expected_text: &str) -> Result<()> {
     page.until(&format!(
         "document.querySelector('#test-activity[hidden]') && {REPORT}?.readyState === 'complete'
             && {REPORT}.querySelector('#step')
-            && {REPORT}.querySelector('#verdict').textContent.includes({words:?})"
+            && {REPORT}.querySelector('#verdict').textContent.includes({expected_text:?})"
     ))
     .await
 }
@@ -113,7 +113,7 @@ async fn a_module_dropped_on_the_home_page_is_tested(page: &Page) -> Result<Valu
     let fields = [("preset", "3c: Broadcast with partitions"), ("seeds", "3")];
     start(page, &fields).await?;
     until_reported(page, "of 3 runs").await?;
-    let (name, html) = saved::by(page, "#test-save-report").await?;
+    let (name, html) = saved::download_by_clicking(page, "#test-save-report").await?;
     ensure!(name == "report.html" && html.contains("<style>"), "{name}");
     page.run(REPORTED_FINGERPRINT).await
 }
@@ -133,7 +133,7 @@ async fn a_recording_opens_and_cannot_be_changed(page: &Page, recording: &[u8]) 
 
 async fn a_recording_is_shared_as_a_file(page: &Page) -> Result<()> {
     page.click("#share-run").await?;
-    let (name, text) = saved::by(page, "#test-save-run").await?;
+    let (name, text) = saved::download_by_clicking(page, "#test-save-run").await?;
     ensure!(
         name == "run.faultline" && text.starts_with("faultline-recording"),
         "{name}"
@@ -167,7 +167,7 @@ async fn the_opener_can_hand_over_a_recording_but_not_a_module(
 async fn a_module_fails_and_shrinks_exactly_as_in_the_command_lines_recording() -> Result<()> {
     let recording = test_natively()?;
     visit("node-module", Visit::default(), async |page| {
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         let reported = a_module_dropped_on_the_home_page_is_tested(page)
             .await
             .context("testing the module")?;

@@ -1,4 +1,4 @@
-//! The program fails: the page says so and keeps the run.
+//! Tests that when the page's WebAssembly panics, the page says so and keeps a link to the run.
 
 use anyhow::{Result, ensure};
 use faultline_e2e::{Visit, visit};
@@ -14,7 +14,7 @@ const GAP: &str =
     return box('#panic [role=alert]').top - box('#panic input').bottom;";
 
 #[tokio::test]
-async fn a_failed_program_leaves_a_page_with_the_run() -> Result<()> {
+async fn a_panic_leaves_a_page_with_a_link_to_the_run() -> Result<()> {
     visit("panic", Visit::default(), async |page| {
         lesson::open_with_figures(page, SHARDING).await?;
         for _ in 0..5 {
@@ -28,15 +28,15 @@ async fn a_failed_program_leaves_a_page_with_the_run() -> Result<()> {
             .await?;
         press(page, ['b']).await?;
         page.wait_for("#panic").await?;
-        let complaints = page.console().await?;
+        let console_errors = page.console().await?;
         ensure!(
-            complaints.iter().any(|line| line.contains("panicked")),
-            "{complaints:?}"
+            console_errors.iter().any(|line| line.contains("panicked")),
+            "{console_errors:?}"
         );
         page.assert_accessible().await?;
         for (width, height) in [(390, 750), (1280, 800)] {
             page.resize(width, height).await?;
-            layout::assert_sound(page, "body", false, "the panic page").await?;
+            layout::assert_layout(page, "body", false, "the panic page").await?;
             let gap = page.run(GAP).await?;
             ensure!(gap.as_f64() > Some(8.0), "{gap} px below the link");
         }
@@ -46,7 +46,7 @@ async fn a_failed_program_leaves_a_page_with_the_run() -> Result<()> {
         ensure!(link == address, "it keeps {link}, not {address}");
         page.click("#panic button").await?;
         page.until("!document.getElementById('panic')").await?;
-        lesson::shown(page).await?;
+        lesson::until_shown(page).await?;
         let after = lesson::moment(page).await?;
         ensure!(after == before, "before {before:?}, opened again {after:?}");
         Ok(())

@@ -3,15 +3,15 @@
 use anyhow::{Result, ensure};
 use faultline_e2e::{Visit, visit};
 
-use super::support::keyboard::{Key, is_on, press};
-use super::support::layout::assert_sound;
+use super::support::keyboard::{Key, has_focus, press};
+use super::support::layout::assert_layout;
 use super::support::{lesson, pixels};
 
 #[tokio::test]
 async fn problems_follow_one_another_by_keyboard_and_each_has_an_address() -> Result<()> {
     let laptop = Visit {
         size: (1366, 680),
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     };
     visit("practice", laptop, async |page| {
@@ -27,12 +27,12 @@ async fn problems_follow_one_another_by_keyboard_and_each_has_an_address() -> Re
             .await?;
         press(page, "999".chars().chain([Key::Enter.into()])).await?;
         page.wait_for_text("#verdict", "Not quite").await?;
-        ensure!(is_on(page, "#go").await?, "the focus is lost");
+        ensure!(has_focus(page, "#go").await?, "the focus is lost");
         ensure!(
-            pixels::painted(page, "#mechanism canvas").await?,
+            pixels::is_painted(page, "#mechanism canvas").await?,
             "no picture"
         );
-        assert_sound(page, "#main", false, "on a laptop").await?;
+        assert_layout(page, "#main", false, "on a laptop").await?;
         page.assert_accessible().await?;
 
         page.until("!document.querySelector('[data-button-new]')")
@@ -43,7 +43,7 @@ async fn problems_follow_one_another_by_keyboard_and_each_has_an_address() -> Re
         page.resize(390, 750).await?;
         page.client.refresh().await?;
         page.wait_for_text("#question", &second).await?;
-        assert_sound(page, "#main", false, "on a phone").await?;
+        assert_layout(page, "#main", false, "on a phone").await?;
 
         page.click("#topics summary").await?;
         page.click("#topics a[href$='09-bully']").await?;

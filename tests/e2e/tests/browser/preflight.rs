@@ -4,7 +4,7 @@ use std::env;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_e2e::{PATIENCE, Page, Visit, visit, visit_in_any_browser};
+use faultline_e2e::{Page, TIMEOUT, Visit, visit, visit_in_any_browser};
 
 /// How many frames must be drawn. A hidden page may still get one frame, but not a series.
 const FRAMES: u64 = 3;
@@ -35,7 +35,7 @@ async fn draws_frames(page: &Page, within: Duration) -> Result<()> {
 
 #[tokio::test]
 async fn the_browser_draws_frames() -> Result<()> {
-    let check = async |page: &Page| draws_frames(page, PATIENCE / 3).await;
+    let check = async |page: &Page| draws_frames(page, TIMEOUT / 3).await;
     match env::var("FAULTLINE_BROWSER").as_deref() {
         Ok("firefox" | "webkit") => visit_in_any_browser("preflight", check).await,
         _ => visit("preflight", Visit::default(), check).await,

@@ -4,29 +4,29 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::fantoccini::actions::{InputSource as _, MouseActions, PointerAction};
 use faultline_e2e::{Page, Visit, visit};
 
-use super::support::keyboard::{Key, press, press_deliberately, skip_to_the_answer};
-use super::support::layout::assert_sound;
+use super::support::keyboard::{Key, press, press_after_pause, skip_to_the_answer};
+use super::support::layout::assert_layout;
 use super::support::lesson::{self, SHARDING, step};
 use super::support::{clock, course};
 
-/// The second step of its lesson, with three options.
+/// A step with a question of three options. It is the second step of its lesson.
 const QUESTION: &str = "#/17-agreement?step=written";
 /// Disables full screen, for a test that presents more than once. Otherwise a late exit from full
 /// screen would end the next presentation too.
 const NO_FULL_SCREEN: &str = "Element.prototype.requestFullscreen = async () => {};";
 
 /// A visit with reduced motion, under which playback advances furthest in each frame.
-fn still(size: (u32, u32)) -> Visit {
+fn reduced_motion_visit(size: (u32, u32)) -> Visit {
     Visit {
         size,
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     }
 }
 
 #[tokio::test]
 async fn a_lesson_is_presented_from_one_window_or_two() -> Result<()> {
-    visit("present", still((1280, 720)), async |page| {
+    visit("present", reduced_motion_visit((1280, 720)), async |page| {
         clock::hurry_frames(page).await?;
         lesson::open(page, SHARDING).await?;
         (a_room_sees_the_stage_in_large_letters_and_its_own_colours(page).await)
@@ -45,7 +45,7 @@ async fn theme(page: &Page) -> Result<String> {
     Ok(found.as_str().unwrap_or_default().to_owned())
 }
 
-/// The smallest letters outside of pictures, pixels.
+/// A script that returns the smallest font size outside the pictures, in pixels.
 const SMALLEST: &str = "
     const texts = document.createTreeWalker(document.getElementById('main'), NodeFilter.SHOW_TEXT);
     let least = Infinity;
@@ -63,14 +63,14 @@ async fn a_room_sees_the_stage_in_large_letters_and_its_own_colours(page: &Page)
     press(page, ['f']).await?;
     page.wait_for("#main.room").await?;
     ensure!(theme(page).await? == "projector");
-    assert_sound(page, "#main", false, "for a room").await?;
+    assert_layout(page, "#main", false, "for a room").await?;
     page.assert_accessible().await?;
     let smallest = page.run(SMALLEST).await?;
     ensure!(smallest.as_f64() >= Some(24.0), "letters of {smallest} px");
 
     press(page, ['1']).await?;
     page.wait_for("#column:not(:has([aria-busy]))").await?;
-    assert_sound(page, "#main", false, "with a panel open").await?;
+    assert_layout(page, "#main", false, "with a panel open").await?;
     press(page, ['1']).await?;
 
     // Full screen is left by Escape too, but by the browser itself.
@@ -96,11 +96,11 @@ async fn either_window_drives_and_only_the_speaker_sees_the_answer(page: &Page) 
     page.wait_for(".speaker:has(#notes p):has(#next p):has(#clock)")
         .await?;
     page.assert_accessible().await?;
-    press_deliberately(page, Key::PageDown).await?;
+    press_after_pause(page, Key::PageDown).await?;
 
     page.client.switch_to_window(projected.clone()).await?;
     page.wait_for_text(".verdict", "Three").await?;
-    press_deliberately(page, Key::PageDown).await?;
+    press_after_pause(page, Key::PageDown).await?;
 
     page.client.switch_to_window(windows[0].clone()).await?;
     page.wait_for_text("#place", "Step 4").await?;
@@ -121,39 +121,43 @@ const OVERFLOW: &str = "
 
 #[tokio::test]
 async fn every_step_fits_a_low_screen() -> Result<()> {
-    visit("present-low", still((1366, 680)), async |page| {
-        page.before_load(NO_FULL_SCREEN).await?;
-        let mut faults = Vec::new();
-        // These have the widest switches and the longest text.
-        for address in course::changed_and(&["02-scaling", "10-breaker", "47-paxos"]) {
-            lesson::follow(page, &address).await?;
-            press(page, ['f']).await?;
-            page.wait_for("#main.room").await?;
-            loop {
-                let (at, last) = step(page).await?;
-                let overflow = page.run(OVERFLOW).await?;
-                if overflow != 0 {
-                    faults.push(format!("{address}, step {at}: {overflow} px too high"));
+    visit(
+        "present-low",
+        reduced_motion_visit((1366, 680)),
+        async |page| {
+            page.before_load(NO_FULL_SCREEN).await?;
+            let mut problems = Vec::new();
+            // These lessons have the widest switches and the longest text.
+            for address in course::changed_and(&["02-scaling", "10-breaker", "47-paxos"]) {
+                lesson::follow(page, &address).await?;
+                press(page, ['f']).await?;
+                page.wait_for("#main.room").await?;
+                loop {
+                    let (at, last) = step(page).await?;
+                    let overflow = page.run(OVERFLOW).await?;
+                    if overflow != 0 {
+                        problems.push(format!("{address}, step {at}: {overflow} px too high"));
+                    }
+                    if at == last {
+                        break;
+                    }
+                    lesson::complete_step(page).await?;
                 }
-                if at == last {
-                    break;
-                }
-                lesson::go_on(page).await?;
+                // The next lesson opens in the same document, where presenting would carry over.
+                page.run("document.activeElement.blur()").await?;
+                press(page, ['f']).await?;
+                page.until("!document.querySelector('.room')").await?;
             }
-            // The next lesson opens in the same document, where presenting would carry over.
-            page.run("document.activeElement.blur()").await?;
-            press(page, ['f']).await?;
-            page.until("!document.querySelector('.room')").await?;
-        }
-        ensure!(faults.is_empty(), "{}", faults.join("\n"));
-        Ok(())
-    })
+            ensure!(problems.is_empty(), "{}", problems.join("\n"));
+            Ok(())
+        },
+    )
     .await
 }
 
 #[tokio::test]
 async fn a_room_votes() -> Result<()> {
-    visit("vote", still((1280, 800)), async |page| {
+    visit("vote", reduced_motion_visit((1280, 800)), async |page| {
         page.before_load(NO_FULL_SCREEN).await?;
         clock::hurry_frames(page).await?;
         lesson::open(page, QUESTION).await?;
@@ -179,7 +183,7 @@ async fn totals_are_typed_and_survive_a_reload(page: &Page) -> Result<()> {
     press(page, [Key::Enter.into(), '1']).await?;
     until_counted(page, "1,120,15").await?;
     page.client.refresh().await?;
-    lesson::shown(page).await?;
+    lesson::until_shown(page).await?;
     until_counted(page, "1,120,15").await
 }
 
@@ -217,7 +221,7 @@ async fn hands_are_counted_and_what_was_drawn_goes_with_the_step(page: &Page) ->
         now.as_u64() >= height.as_u64(),
         "the stage had {height} px, and has {now}"
     );
-    assert_sound(page, "#main", false, "with the bars").await?;
+    assert_layout(page, "#main", false, "with the bars").await?;
     page.assert_accessible().await?;
     press(page, ['f']).await?;
     page.until("!document.querySelector('.room')").await

@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, eventually, visit};
 use serde_json::json;
 
-use super::code::until_written;
+use super::code::until_editor_has;
 use super::support::clock;
 use super::support::keyboard::{Key, press, skip_to_the_answer};
 use super::support::lesson;
@@ -24,9 +24,9 @@ const PANELS: [(char, &str, u32); 6] = [
 const QUESTION: &str = "#/17-agreement?step=written";
 
 /// A visit with reduced motion, under which playback advances furthest in each frame.
-fn still() -> Visit {
+fn reduced_motion_visit() -> Visit {
     Visit {
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     }
 }
@@ -52,7 +52,7 @@ const WATCH_KEYBOARD_LOCK: &str = "
 
 #[tokio::test]
 async fn panels_leave_the_question_the_vote_and_the_remote_alone() -> Result<()> {
-    visit("projector", still(), async |page| {
+    visit("projector", reduced_motion_visit(), async |page| {
         page.before_load(WATCH_KEYBOARD_LOCK).await?;
         present(page, QUESTION).await?;
         (escape_belongs_to_the_page_only_while_presenting(page).await).context("Escape")?;
@@ -61,7 +61,7 @@ async fn panels_leave_the_question_the_vote_and_the_remote_alone() -> Result<()>
         (panels_fit(page, "#vote").await).context("beside a vote")?;
         page.resize(1280, 800).await?;
         (a_panel_opens_while_a_total_is_being_typed(page).await).context("typing a total")?;
-        (the_terminal_traps_no_remote(page).await).context("the terminal")?;
+        (the_terminal_does_not_trap_the_remote_control(page).await).context("the terminal")?;
         (a_room_votes_on_a_goals_decision(page).await).context("a decision")
     })
     .await
@@ -92,8 +92,8 @@ async fn assert_in_view(page: &Page, parts: &[(&str, u32)]) -> Result<()> {
         json!(parts)
     );
     eventually(async || {
-        let faults = page.run(&script).await?;
-        ensure!(faults == "", "not in view: {faults}");
+        let problems = page.run(&script).await?;
+        ensure!(problems == "", "not in view: {problems}");
         Ok(())
     })
     .await
@@ -101,11 +101,11 @@ async fn assert_in_view(page: &Page, parts: &[(&str, u32)]) -> Result<()> {
 
 async fn panels_fit(page: &Page, choices: &str) -> Result<()> {
     let mut screens = SCREENS;
-    for (key, part, least) in PANELS {
+    for (key, part, min_height) in PANELS {
         press(page, [key]).await?;
         for (width, height) in screens {
             page.resize(width, height).await?;
-            (assert_in_view(page, &[(part, least), (".told", 24), (choices, 40)]).await)
+            (assert_in_view(page, &[(part, min_height), (".told", 24), (choices, 40)]).await)
                 .with_context(|| format!("after {key} at {width}x{height}"))?;
         }
         // The next panel starts at the screen size at which this one ended, which saves a repaint.
@@ -122,7 +122,7 @@ async fn a_panel_opens_while_a_total_is_being_typed(page: &Page) -> Result<()> {
         .await
 }
 
-async fn the_terminal_traps_no_remote(page: &Page) -> Result<()> {
+async fn the_terminal_does_not_trap_the_remote_control(page: &Page) -> Result<()> {
     press(page, ['/']).await?;
     page.wait_for("#console-line:focus").await?;
     press(page, [Key::Escape.into()]).await?;
@@ -164,12 +164,12 @@ const PREPARED: &str = "def on_message(node, message): node.reply(message, {'pre
 
 #[tokio::test]
 async fn a_presenter_shows_a_program_failing_its_tests() -> Result<()> {
-    visit("projector-tests", still(), async |page| {
-        let keep = format!("localStorage['faultline.code.31-echo'] = {PREPARED:?};");
-        page.before_load(&keep).await?;
+    visit("projector-tests", reduced_motion_visit(), async |page| {
+        let store_program = format!("localStorage['faultline.code.31-echo'] = {PREPARED:?};");
+        page.before_load(&store_program).await?;
         present(page, "#/31-echo?step=empty").await?;
         page.click("#code-own").await?;
-        (until_written(page, PREPARED).await).context("bringing back a prepared program")?;
+        (until_editor_has(page, PREPARED).await).context("bringing back a prepared program")?;
         (the_narration_describes_the_failed_test_on_the_stage(page).await)
             .context("staging a failure")?;
         (a_failed_tests_button_is_in_view(page).await).context("a long list of results")
@@ -198,7 +198,7 @@ async fn the_narration_describes_the_failed_test_on_the_stage(page: &Page) -> Re
 
 async fn a_failed_tests_button_is_in_view(page: &Page) -> Result<()> {
     lesson::follow(page, "#/34-cut-cable?step=joined").await?;
-    until_written(page, "").await?;
+    until_editor_has(page, "").await?;
     page.click("#go").await?;
     page.wait_for_text("#goal", "runs passed").await?;
     for (width, height) in SCREENS {

@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_course::{EngineRequest, Session};
 use faultline_e2e::{Visit, visit};
 
-use super::code::{paste, until_written};
+use super::code::{paste, until_editor_has};
 use super::support::course::COURSE;
 use super::support::lesson::{self, open_panel};
 
@@ -21,17 +21,17 @@ const STOP_CLOCK: &str = "const now = performance.now(); performance.now = () =>
 
 #[tokio::test]
 async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("protocol", still, async |page| {
+    visit("protocol", reduced_motion, async |page| {
         let source = COURSE.lesson(PAXOS).context("the lesson")?.protocol();
         ensure!(source.contains(PROMISE_CHECK), "there is no promise check");
         lesson::open(page, &format!("#/{PAXOS}")).await?;
         lesson::press_tab(page, "#panel-code").await?;
         page.wait_for_text(".code-head h2", "protocol.py").await?;
-        until_written(page, "class Acceptor").await?;
+        until_editor_has(page, "class Acceptor").await?;
         paste(page, &source.replace(PROMISE_CHECK, "")).await?;
         page.click("#code-run").await?;
         page.click("#tools").await?;
@@ -47,12 +47,12 @@ async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
         page.run("delete performance.now;").await?;
         page.wait_for(".holds .violated").await?;
         open_panel(page, "#tab-figures").await?;
-        lesson::expect(page, "run", &[("values_chosen", "2")]).await?;
+        lesson::expect_metrics(page, "run", &[("values_chosen", "2")]).await?;
 
-        let kept =
+        let read_storage =
             "return [localStorage['faultline.code.protocol:paxos'].includes('promise check'),
             Object.keys(localStorage).filter((key) => key.startsWith('faultline.code.')).length];";
-        assert_eq!(page.run(kept).await?, serde_json::json!([false, 1]));
+        assert_eq!(page.run(read_storage).await?, serde_json::json!([false, 1]));
         Ok(())
     })
     .await

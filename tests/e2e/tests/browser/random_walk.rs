@@ -18,22 +18,22 @@ use super::support::lesson::{self, SHARDING};
 use plan::Plan;
 
 /// Fewer walks than this share one browser, because other tests run beside them.
-const PARALLEL_FROM: usize = 10;
+const PARALLEL_WALKS_MIN: usize = 10;
 
 #[tokio::test]
 async fn no_press_stops_the_page() -> Result<()> {
-    let plans = plan::wanted()?;
+    let plans = plan::requested()?;
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
     // A walk spends much of its time waiting for the next frame.
-    let browsers = if plans.len() < PARALLEL_FROM {
+    let browsers = if plans.len() < PARALLEL_WALKS_MIN {
         1
     } else {
         2 * cores.min(4)
     };
-    let take = async |plan: &Plan| {
+    let run_walk = async |plan: &Plan| {
         let name = format!("walk-{}", plan.name().replace('/', "-"));
-        let walked = visit(&name, plan.visitor(), async |page| {
-            walker::equip(page, plan.device).await?;
+        let outcome = visit(&name, plan.visitor(), async |page| {
+            walker::prepare_tab(page, plan.device).await?;
             let presses = walker::walk(page, plan).await?;
             if plans.len() == 1 {
                 println!("{presses}");
@@ -42,11 +42,13 @@ async fn no_press_stops_the_page() -> Result<()> {
             }
             Ok(())
         });
-        let fault = walked.await.err()?;
-        eprintln!("{fault:#}\n");
+        let problem = outcome.await.err()?;
+        eprintln!("{problem:#}\n");
         Some(plan.name())
     };
-    let outcomes = stream::iter(&plans).map(take).buffer_unordered(browsers);
+    let outcomes = stream::iter(&plans)
+        .map(run_walk)
+        .buffer_unordered(browsers);
     let failed: Vec<_> = outcomes.filter_map(async |name| name).collect().await;
     ensure!(
         failed.is_empty(),
@@ -83,10 +85,10 @@ const PLANTED: [(&str, &str); 4] = [
 #[tokio::test]
 async fn a_walk_reports_each_kind_of_planted_fault() -> Result<()> {
     let plan = plan_of("laptop/05-sharding")?;
-    for (fault, expected) in PLANTED {
+    for (problem, expected) in PLANTED {
         visit("walk-planted", plan.visitor(), async |page| {
-            walker::equip(page, plan.device).await?;
-            let plant = format!("addEventListener('pointerdown', () => {{ {fault} }});");
+            walker::prepare_tab(page, plan.device).await?;
+            let plant = format!("addEventListener('pointerdown', () => {{ {problem} }});");
             page.before_load(&plant).await?;
             let outcome = walker::walk(page, &plan).await;
             let report = outcome.err().context("the walk passed")?.to_string();
@@ -98,7 +100,7 @@ async fn a_walk_reports_each_kind_of_planted_fault() -> Result<()> {
             page.console().await.map(drop)
         })
         .await
-        .context(fault)?;
+        .context(problem)?;
     }
     Ok(())
 }
@@ -107,7 +109,7 @@ async fn a_walk_reports_each_kind_of_planted_fault() -> Result<()> {
 async fn a_walk_can_neither_leave_the_site_nor_open_a_room() -> Result<()> {
     let plan = plan_of("laptop/05-sharding")?;
     visit("walk-fenced", plan.visitor(), async |page| {
-        walker::equip(page, plan.device).await?;
+        walker::prepare_tab(page, plan.device).await?;
         lesson::open(page, SHARDING).await?;
         a_link_to_another_server_does_nothing(page).await?;
         press(page, ['I']).await?;

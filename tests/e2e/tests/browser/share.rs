@@ -22,12 +22,12 @@ async fn share(page: &Page) -> Result<()> {
 }
 
 /// Waits until the page shows this moment.
-async fn comes_to(page: &Page, wanted: &Moment) -> Result<()> {
+async fn until_moment_is(page: &Page, expected: &Moment) -> Result<()> {
     eventually(async || {
         page.wait_for("[data-fingerprint=run]").await?;
-        lesson::shown(page).await?;
+        lesson::until_shown(page).await?;
         let found = lesson::moment(page).await?;
-        ensure!(found == *wanted, "{found:?} is not {wanted:?}");
+        ensure!(found == *expected, "{found:?} is not {expected:?}");
         Ok(())
     })
     .await
@@ -51,9 +51,9 @@ pub async fn drop_file(page: &Page, name: &str, text: &str) -> Result<()> {
 #[tokio::test]
 async fn a_run_is_saved_exported_and_embedded_and_its_file_opens_elsewhere() -> Result<()> {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("saved-run.json");
-    let mut there = None;
+    let mut saved_moment = None;
     visit("share-saved", Visit::default(), async |page| {
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         make_a_run(page).await?;
         let moment = lesson::moment(page).await?;
         refuses_other_files(page, &moment)
@@ -69,11 +69,11 @@ async fn a_run_is_saved_exported_and_embedded_and_its_file_opens_elsewhere() -> 
         save_data(page).await.context("metrics and events")?;
         embed(page, &moment).await.context("the frame")?;
         embed_in_slides(page).await.context("the slides")?;
-        there = Some(moment);
+        saved_moment = Some(moment);
         Ok(())
     })
     .await?;
-    let moment = there.context("no run")?;
+    let moment = saved_moment.context("no run")?;
 
     let native = replay(&path.to_string_lossy())?;
     ensure!(
@@ -86,12 +86,16 @@ async fn a_run_is_saved_exported_and_embedded_and_its_file_opens_elsewhere() -> 
         share(page).await?;
         let field = page.wait_for("#open-run").await?;
         field.send_keys(&path.to_string_lossy()).await?;
-        comes_to(page, &moment).await.context("the chosen file")?;
+        until_moment_is(page, &moment)
+            .await
+            .context("the chosen file")?;
         // A fresh page has yet to load the part that reads files.
         page.open("").await?;
         page.wait_for("#begin").await?;
         drop_file(page, "run.json", &fs::read_to_string(&path)?).await?;
-        comes_to(page, &moment).await.context("the dropped file")
+        until_moment_is(page, &moment)
+            .await
+            .context("the dropped file")
     })
     .await
 }
@@ -115,14 +119,14 @@ async fn refuses_other_files(page: &Page, before: &Moment) -> Result<()> {
 }
 
 async fn save_the_run(page: &Page, path: &Path) -> Result<()> {
-    let (name, file) = saved::by(page, "#save-run").await?;
+    let (name, file) = saved::download_by_clicking(page, "#save-run").await?;
     ensure!(name == "faultline-sharding-seed42-run.json", "{name}");
     page.wait_for_text("#saved", &name).await?;
     Ok(fs::write(path, file)?)
 }
 
 async fn save_pictures(page: &Page) -> Result<()> {
-    let (name, svg) = saved::by(page, "#save-svg").await?;
+    let (name, svg) = saved::download_by_clicking(page, "#save-svg").await?;
     ensure!(name.starts_with("faultline-sharding-seed42-"), "{name}");
     let script = format!(
         "const svg = new DOMParser().parseFromString({}, 'image/svg+xml');
@@ -130,9 +134,9 @@ async fn save_pictures(page: &Page) -> Result<()> {
             [...svg.querySelectorAll('text')].map((text) => text.textContent)];",
         json!(svg)
     );
-    let read = page.run(&script).await?;
-    ensure!(read[0].is_null(), "{}", read[0]);
-    let texts = read[1].to_string();
+    let result = page.run(&script).await?;
+    ensure!(result[0].is_null(), "{}", result[0]);
+    let texts = result[1].to_string();
     for node in ["Node A", "Node B", "Node C", "Node D"] {
         ensure!(
             texts.contains(&format!("\"{node}\"")),
@@ -140,7 +144,7 @@ async fn save_pictures(page: &Page) -> Result<()> {
         );
     }
 
-    let (name, _) = saved::by(page, "#save-png").await?;
+    let (name, _) = saved::download_by_clicking(page, "#save-png").await?;
     ensure!(name.ends_with(".png"), "{name}");
     let script = "const done = arguments[0];
         createImageBitmap(window.saved.at(-1)[1]).then(
@@ -150,7 +154,7 @@ async fn save_pictures(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// The browser's own decoder reads it.
+/// Saves a GIF, and checks that the browser's own decoder can read it.
 async fn save_an_animation(page: &Page) -> Result<()> {
     const READ: &str = "const blob = window.saved.at(-1)[1];
         const decoder = new ImageDecoder({ type: blob.type, data: await blob.arrayBuffer() });
@@ -163,7 +167,7 @@ async fn save_an_animation(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// Reads it as ShiViz does, in the language that ShiViz is written in.
+/// Saves a ShiViz log, and parses it as ShiViz does, in JavaScript.
 async fn save_a_shiviz_log(page: &Page) -> Result<()> {
     const READ: &str = r"
         const [parser, log] = (await window.saved.at(-1)[1].text()).split('\n\n');
@@ -175,10 +179,10 @@ async fn save_a_shiviz_log(page: &Page) -> Result<()> {
             if (JSON.parse(clock)[host] !== own[host]) faults += 1;
         }
         return [found.length, log.trim().split('\n').length / 2, faults];";
-    saved::by(page, "#save-shiviz").await?;
-    let read = page.run(READ).await?;
-    ensure!(read[0] == read[1] && read[2] == 0, "{read}");
-    ensure!(read[0].as_u64() > Some(100), "{read}");
+    saved::download_by_clicking(page, "#save-shiviz").await?;
+    let result = page.run(READ).await?;
+    ensure!(result[0] == result[1] && result[2] == 0, "{result}");
+    ensure!(result[0].as_u64() > Some(100), "{result}");
     Ok(())
 }
 
@@ -188,7 +192,7 @@ async fn save_data(page: &Page) -> Result<()> {
         ("#save-json", "-figures.json"),
         ("#save-jsonl", "-events.jsonl"),
     ] {
-        let (name, text) = saved::by(page, button).await?;
+        let (name, text) = saved::download_by_clicking(page, button).await?;
         ensure!(name.ends_with(ending) && !text.is_empty(), "{name}");
     }
     let field = page.wait_for("#save-every").await?;
@@ -205,9 +209,9 @@ async fn embed(page: &Page, moment: &Moment) -> Result<()> {
         return box.firstChild.src;";
     let source = page.run(SOURCE).await?;
     let source = source.as_str().context("no address")?;
-    let (_, part) = source.split_once('#').context("no fragment")?;
-    ensure!(part.ends_with("&embed"), "{part}");
-    lesson::open(page, &format!("#{part}")).await?;
+    let (_, fragment) = source.split_once('#').context("no fragment")?;
+    ensure!(fragment.ends_with("&embed"), "{fragment}");
+    lesson::open(page, &format!("#{fragment}")).await?;
     ensure!(lesson::time(page).await? == moment.time, "another moment");
     let others = "return document.querySelectorAll('.sentence, #tools, header').length;";
     ensure!(page.run(others).await? == 0, "more than the stage");
@@ -240,9 +244,9 @@ async fn progress_goes_along_as_a_file_and_can_be_forgotten() -> Result<()> {
     visit("progress", Visit::default(), async |page| {
         // Stop the home page's animation, which this test does not need.
         clock::stop_frames(page).await?;
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         lesson::open(page, SHARDING).await?;
-        lesson::go_on(page).await?;
+        lesson::complete_step(page).await?;
         route::home(page).await?;
         save_progress(page, &path).await.context("saving")?;
         forget_progress(page).await.context("resetting")?;
@@ -255,7 +259,7 @@ async fn save_progress(page: &Page, path: &Path) -> Result<()> {
     page.click("#your-progress").await?;
     page.wait_for("#save-progress").await?;
     page.assert_accessible().await?;
-    let (name, file) = saved::by(page, "#save-progress").await?;
+    let (name, file) = saved::download_by_clicking(page, "#save-progress").await?;
     ensure!(name == "faultline-progress.json", "{name}");
     Ok(fs::write(path, file)?)
 }
@@ -276,10 +280,10 @@ async fn restore_progress(page: &Page, path: &Path) -> Result<()> {
     let wrong = path.with_file_name("no-progress.json");
     let text = fs::read_to_string(path)?;
     fs::write(&wrong, text.replace("Faultline progress", "Something"))?;
-    for (file, words) in [(&*wrong, "not a Faultline backup"), (path, "1 step done")] {
+    for (file, expected_text) in [(&*wrong, "not a Faultline backup"), (path, "1 step done")] {
         let field = page.wait_for("#open-progress").await?;
         field.send_keys(&file.to_string_lossy()).await?;
-        page.wait_for_text("#kept", words).await?;
+        page.wait_for_text("#kept", expected_text).await?;
     }
     page.open("").await?;
     page.wait_for_text("[data-lesson='05-sharding']", "steps done")

@@ -4,7 +4,7 @@ use anyhow::Result;
 use faultline_e2e::Page;
 
 use super::support::keyboard::{Key, press};
-use super::support::layout::assert_sound;
+use super::support::layout::assert_layout;
 use super::support::lesson;
 
 /// Follows the menu on a small phone, from a page without a bar of its own.
@@ -33,7 +33,7 @@ pub async fn leads_everywhere(page: &Page) -> Result<()> {
 
     lesson::open(page, "#/09-bully").await?;
     page.click("#more-toggle").await?;
-    assert_sound(page, "#more", false, "a lesson's menu").await?;
+    assert_layout(page, "#more", false, "a lesson's menu").await?;
     page.click("#more [href='#/?search']").await?;
     page.wait_for("#find:focus").await?;
     // Search also works on the home page itself, each time.
@@ -57,6 +57,6 @@ async fn open(page: &Page, address: &str, title: &str) -> Result<()> {
     page.wait_for(".section-page").await?;
     page.until(&format!("document.title.startsWith('{title}')"))
         .await?;
-    assert_sound(page, "body", false, title).await?;
+    assert_layout(page, "body", false, title).await?;
     page.assert_accessible().await
 }

@@ -6,16 +6,17 @@ use faultline_e2e::{Page, Visit, visit};
 
 use super::support::clock;
 use super::support::keyboard::{Key, press};
-use super::support::layout::assert_sound;
-use super::support::lesson::{self, comes_to, content};
+use super::support::layout::assert_layout;
+use super::support::lesson::{self, content, until_commands_are};
 use super::support::stage::{self, MECHANISM, target};
 
 const LAPTOP: (u32, u32) = (1366, 680);
 const BULLY: &str = "#/09-bully";
 
-/// Waits until a node other than `not` leads, and gives its name.
-async fn leader(page: &Page, not: &str) -> Result<String> {
-    let leader = format!("{MECHANISM} .target[aria-label*=', Leader']:not([data-target='{not}'])");
+/// Waits until a node other than `excluded` leads, and gives its name.
+async fn leader(page: &Page, excluded: &str) -> Result<String> {
+    let leader =
+        format!("{MECHANISM} .target[aria-label*=', Leader']:not([data-target='{excluded}'])");
     // Buttons are reused as messages come and go, so finding and reading one must be a single step.
     let find = format!("window.leader = document.querySelector({leader:?})?.dataset.target");
     page.until(&find).await?;
@@ -47,8 +48,8 @@ async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     page.wait_for("#playgrounds .thumbnail img[src]").await?;
     page.assert_accessible().await?;
     page.click("#playgrounds [href='#/raft']").await?;
-    lesson::shown(page).await?;
-    ensure!(lesson::plays(page).await?, "time does not run");
+    lesson::until_shown(page).await?;
+    ensure!(lesson::is_playing(page).await?, "time does not run");
     // Faster, and without slow motion.
     press(page, "q++".chars()).await?;
     let first = leader(page, "").await?;
@@ -58,7 +59,7 @@ async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     page.wait_for("#popover").await?;
     page.assert_accessible().await?;
     page.click("[data-item=Crash]").await?;
-    comes_to(page, &format!("crash {first}")).await?;
+    until_commands_are(page, &format!("crash {first}")).await?;
     let second = leader(page, &first).await?;
     lesson::open_panel(page, "#tab-figures").await?;
     page.wait_for_text(".holds", "leader").await?;
@@ -72,7 +73,7 @@ async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     ))
     .await?;
     page.wait_for(&target("heal")).await?;
-    assert_sound(page, "body", false, "the playground").await?;
+    assert_layout(page, "body", false, "the playground").await?;
 
     // On the projector, time can still be stopped and moved.
     press(page, ['f']).await?;
@@ -125,7 +126,7 @@ async fn a_drag_and_a_question_are_answered_at_once(page: &Page) -> Result<()> {
     page.click("#questions .question").await?;
     page.wait_for_text("#say", "If ").await?;
     page.wait_for_text("#run-name", "What happens if").await?;
-    assert_sound(page, "body", false, "an answered question").await
+    assert_layout(page, "body", false, "an answered question").await
 }
 
 async fn a_steps_slider_keeps_its_step(page: &Page) -> Result<()> {
@@ -159,11 +160,14 @@ async fn a_lesson_plays_into_its_first_step(page: &Page) -> Result<()> {
         .await?;
     let set_up = content(page, "#say").await?;
     ensure!(!set_up.contains("took over"), "too early: {set_up}");
-    ensure!(lesson::plays(page).await?, "the lesson opens on a still");
+    ensure!(
+        lesson::is_playing(page).await?,
+        "the lesson opens on a still"
+    );
     // Faster for now, and without slow motion.
     press(page, "q++".chars()).await?;
     page.run("window.frameMs = 100;").await?;
-    lesson::rest(page).await?;
+    lesson::until_paused(page).await?;
     ensure!(lesson::time(page).await? == "11.0 s", "it stops elsewhere");
     page.wait_for_text("#say", "took over").await?;
     press(page, "--".chars()).await
@@ -171,7 +175,7 @@ async fn a_lesson_plays_into_its_first_step(page: &Page) -> Result<()> {
 
 async fn a_fault_offers_the_way_back(page: &Page) -> Result<()> {
     let narration = content(page, "#say").await?;
-    let before = lesson::done(page).await?;
+    let before = lesson::timeline_commands(page).await?;
 
     // Use presenter mode and the full-size stage. Full screen is disabled, because the browser
     // would enter it at an unpredictable time.
@@ -194,11 +198,11 @@ async fn a_fault_offers_the_way_back(page: &Page) -> Result<()> {
         "the narration stays"
     );
     page.click(&target("heal")).await?;
-    comes_to(page, &format!("{before}; pause 1; heal")).await?;
+    until_commands_are(page, &format!("{before}; pause 1; heal")).await?;
 
     page.click("#go").await?;
     page.wait_for_text("#say", &narration).await?;
-    comes_to(page, &before).await?;
+    until_commands_are(page, &before).await?;
     press(page, ['f']).await?;
     page.until("!document.querySelector('.room')").await
 }
@@ -206,9 +210,9 @@ async fn a_fault_offers_the_way_back(page: &Page) -> Result<()> {
 async fn the_ring_responds_to_dragging_and_keys(page: &Page) -> Result<()> {
     lesson::follow(page, "#/05-sharding?step=three").await?;
     let narration = content(page, "#say").await?;
-    let before = lesson::done(page).await?;
-    let shows = async |words: &str| {
-        let canvas = format!("{MECHANISM} canvas[aria-label*='{words}']");
+    let before = lesson::timeline_commands(page).await?;
+    let shows = async |expected_text: &str| {
+        let canvas = format!("{MECHANISM} canvas[aria-label*='{expected_text}']");
         page.wait_for(&canvas).await.map(drop)
     };
     let key = target("ring-key");
@@ -237,7 +241,10 @@ async fn the_ring_responds_to_dragging_and_keys(page: &Page) -> Result<()> {
         content(page, "#say").await? == narration,
         "the text has changed"
     );
-    ensure!(lesson::done(page).await? == before, "the run has changed");
+    ensure!(
+        lesson::timeline_commands(page).await? == before,
+        "the run has changed"
+    );
     Ok(())
 }
 
@@ -258,30 +265,33 @@ async fn a_chat_message_is_committed_as_text(page: &Page) -> Result<()> {
 /// The native test of legibility assumes these sizes, so the page must give at least as much.
 #[tokio::test]
 async fn the_stage_is_as_large_as_the_layout_test_assumes() -> Result<()> {
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("stage-sizes", still, async |page| {
+    visit("stage-sizes", reduced_motion, async |page| {
         lesson::open(page, BULLY).await?;
-        (is_large_enough(page, |screen| (screen.widths.0, screen.height)).await)
+        (assert_large_enough(page, |screen| (screen.widths.0, screen.height)).await)
             .context("without a program")?;
 
         let beside_program = |screen: &Screen| (screen.widths.1, screen.height);
         lesson::follow(page, "#/13-hash").await?;
-        (is_large_enough(page, beside_program).await).context("beside a program")?;
+        (assert_large_enough(page, beside_program).await).context("beside a program")?;
 
         while !lesson::is_exercise(page).await? {
-            lesson::go_on(page).await?;
+            lesson::complete_step(page).await?;
         }
         let in_workspace = |screen: &Screen| screen.workspace.unwrap_or(beside_program(screen));
-        (is_large_enough(page, in_workspace).await).context("at an exercise")
+        (assert_large_enough(page, in_workspace).await).context("at an exercise")
     })
     .await
 }
 
 /// Measures the stage on every screen, with a panel and without.
-async fn is_large_enough(page: &Page, least: impl Fn(&Screen) -> (f32, f32)) -> Result<()> {
+async fn assert_large_enough(
+    page: &Page,
+    minimum_size: impl Fn(&Screen) -> (f32, f32),
+) -> Result<()> {
     const SIZE: &str = "await new Promise(requestAnimationFrame);
         await new Promise(requestAnimationFrame);
         await new Promise((resolve) => setTimeout(resolve));
@@ -291,13 +301,13 @@ async fn is_large_enough(page: &Page, least: impl Fn(&Screen) -> (f32, f32)) -> 
         return [box.width / zoom, box.height / zoom];";
     let check = async |name: &str, keys: &str| {
         let screen = SCREENS.iter().find(|screen| screen.name == name);
-        let least = least(screen.context("a screen")?);
+        let minimum_size = minimum_size(screen.context("a screen")?);
         if !keys.is_empty() {
             press(page, keys.chars()).await?;
         }
         let (width, height): (f32, f32) = serde_json::from_value(page.run(SIZE).await?)?;
         ensure!(
-            width + 0.5 >= least.0 && height + 0.5 >= least.1,
+            width + 0.5 >= minimum_size.0 && height + 0.5 >= minimum_size.1,
             "on {name} after {keys:?}, the stage is {width} x {height}"
         );
         Ok(())

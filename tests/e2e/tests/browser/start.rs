@@ -1,17 +1,18 @@
-//! The page comes up, from wherever it is hosted.
+//! Tests that the page starts without a gap, even when it is hosted in a subfolder.
 
 use anyhow::Result;
 use faultline_e2e::{Visit, visit};
 
 use super::support::lesson::SHARDING;
 
-/// Notes each moment with no page, two pages, or only "Loading…".
+/// A script that counts each moment with no page, two pages, or only "Loading…".
 const WATCH_GAPS: &str = "window.gaps = 0;
 addEventListener('DOMContentLoaded', () => new MutationObserver(() => {
     if (document.querySelectorAll('#app main:not(:has(> #loading))').length !== 1) window.gaps++;
 }).observe(document.body, { subtree: true, childList: true }));";
 
-/// Nearly every other test has the site at the root of its host.
+/// This test serves the site from a subfolder, because nearly every other test has it at the root
+/// of its host.
 #[tokio::test]
 async fn in_a_folder_of_its_host_the_first_page_replaces_the_first_words_at_once() -> Result<()> {
     let in_a_folder = Visit {

@@ -10,15 +10,15 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::Value;
 
-use super::code::{until_said, until_written};
+use super::code::{until_editor_has, until_status_has};
 use super::support::course::checkout;
 use super::support::keyboard::{Key, press};
-use super::support::layout::assert_sound;
+use super::support::layout::assert_layout;
 use super::support::lesson::{self, open_panel};
 use super::support::{route, saved};
 
 /// The page's notice for a run that was saved without a fingerprint.
-const OLDER: &str = "saved by an earlier version";
+const OLDER_VERSION_NOTICE: &str = "saved by an earlier version";
 
 /// Progress in the steps of release 0.0.1, some of it set aside as damaged, and a program.
 const FIRST_RELEASE: &str = r##"{
@@ -49,9 +49,9 @@ async fn leave_home_for(page: &Page, address: &str) -> Result<()> {
     route::to_lesson(page, address).await
 }
 
-async fn tile_says(page: &Page, slug: &str, words: &str) -> Result<()> {
+async fn tile_says(page: &Page, slug: &str, expected_text: &str) -> Result<()> {
     let tile = format!("[data-lesson='{slug}']");
-    page.wait_for_text(&tile, words).await.map(drop)
+    page.wait_for_text(&tile, expected_text).await.map(drop)
 }
 
 async fn history_has(page: &Page, program: &str) -> Result<()> {
@@ -87,14 +87,14 @@ async fn stored_work_is_there_and_its_results_are_flagged_until_they_run_again()
         let fill =
             format!("try {{ Object.assign(localStorage, {stored}, {FIRST_RELEASE}); }} catch {{}}");
         page.before_load(&fill).await?;
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         page.open("").await?;
         page.wait_for("html[data-theme='dark']").await?;
         tile_says(page, "14-policy", ", done").await?;
         tile_says(page, "05-sharding", "2 of").await?;
 
         page.click("#your-progress").await?;
-        let (_, backup) = saved::by(page, "#save-progress").await?;
+        let (_, backup) = saved::download_by_clicking(page, "#save-progress").await?;
         let backup: Value = backup.parse()?;
         let stored: serde_json::Map<String, Value> = serde_json::from_str(&stored)?;
         for (key, text) in stored {
@@ -110,13 +110,13 @@ async fn stored_work_is_there_and_its_results_are_flagged_until_they_run_again()
         leave_home_for(page, "#/34-cut-cable").await?;
         assert_eq!(designs(page).await?, ["1* best 5.5 0 Load"]);
         page.wait_for_text("#code-older", "earlier version").await?;
-        assert_sound(page, "#main", false, "older-designs").await?;
+        assert_layout(page, "#main", false, "older-designs").await?;
         page.assert_accessible().await?;
 
         page.click("#code-designs button").await?;
-        until_written(page, "# Homework 3").await?;
+        until_editor_has(page, "# Homework 3").await?;
         page.click("#code-run").await?;
-        until_said(page, "Ran in").await?;
+        until_status_has(page, "Ran in").await?;
         page.wait_for("#code-designs:not(:has(#code-older))")
             .await?;
         let rerun = designs(page).await?;
@@ -137,7 +137,7 @@ async fn stored_work_is_there_and_its_results_are_flagged_until_they_run_again()
         open_panel(page, "#panel-faults").await?;
         page.wait_for_text(".puzzles", "Your best: 1 fault, in an earlier version")
             .await?;
-        lesson::leave(page, page.click(".puzzles a")).await?;
+        lesson::navigate_by(page, page.click(".puzzles a")).await?;
         open_panel(page, "#panel-faults").await?;
         page.wait_for_text(".puzzles", "Violated at").await?;
         let shown_text = page.wait_for_text(".puzzles", "Your best: 1 fault").await?;
@@ -150,8 +150,8 @@ async fn stored_work_is_there_and_its_results_are_flagged_until_they_run_again()
 /// Restores a backup, after which `steps` steps must be done.
 async fn restore(page: &Page, file: &str, steps: usize) -> Result<()> {
     choose(page, "#open-progress", &pinned(file)).await?;
-    let words = format!("Backup restored: {steps} steps done.");
-    page.wait_for_text("#kept", &words).await.map(drop)
+    let expected_text = format!("Backup restored: {steps} steps done.");
+    page.wait_for_text("#kept", &expected_text).await.map(drop)
 }
 
 #[tokio::test]
@@ -213,7 +213,7 @@ async fn each_releases_backup_adds_its_work() -> Result<()> {
 }
 
 async fn has_no_notice(page: &Page) -> Result<()> {
-    lesson::frames(page).await?;
+    lesson::until_painted(page).await?;
     let shown_text = "return document.querySelector('.notice')?.textContent;";
     let shown_text = page.run(shown_text).await?;
     ensure!(shown_text.is_null(), "the page says {shown_text}");
@@ -242,7 +242,7 @@ async fn open_links(page: &Page) -> Result<()> {
             lesson::follow(page, &link).await?;
             agrees_with_replay(page, &link).await?;
             if release == "1386b63" {
-                page.wait_for_text(".notice", OLDER).await?;
+                page.wait_for_text(".notice", OLDER_VERSION_NOTICE).await?;
             }
         }
     }
@@ -256,7 +256,7 @@ async fn open_links(page: &Page) -> Result<()> {
         let link = format!("#/{}?run={code}", run["of"].as_str().context("no name")?);
         lesson::follow(page, &link).await?;
         agrees_with_replay(page, &link).await?;
-        page.wait_for_text(".notice", OLDER).await?;
+        page.wait_for_text(".notice", OLDER_VERSION_NOTICE).await?;
     }
     Ok(())
 }
@@ -297,7 +297,9 @@ async fn open_stories(page: &Page) -> Result<()> {
         lesson::follow(page, read(&format!("{release}/story-link.txt"))?.trim()).await?;
         page.wait_for_text("#say", question).await?;
     }
-    page.wait_for_text(".notice", OLDER).await.map(drop)
+    page.wait_for_text(".notice", OLDER_VERSION_NOTICE)
+        .await
+        .map(drop)
 }
 
 async fn open_run_files(page: &Page) -> Result<()> {
@@ -314,10 +316,10 @@ async fn open_run_files(page: &Page) -> Result<()> {
         (edited, false),
     ] {
         press(page, ['s']).await?;
-        lesson::leave(page, choose(page, "#open-run", &file)).await?;
+        lesson::navigate_by(page, choose(page, "#open-run", &file)).await?;
         agrees_with_replay(page, &file.to_string_lossy()).await?;
         if is_older {
-            page.wait_for_text(".notice", OLDER).await?;
+            page.wait_for_text(".notice", OLDER_VERSION_NOTICE).await?;
         } else {
             has_no_notice(page).await?;
         }
@@ -341,7 +343,7 @@ async fn a_tab_carries_on_with_its_copy_and_its_hashes() -> Result<()> {
             .await?;
 
         route::go(page, "#/hash").await?;
-        until_written(page, "# Not run yet").await?;
+        until_editor_has(page, "# Not run yet").await?;
         page.until("document.getElementById('hash-key')?.value === 'ada@example.org'")
             .await?;
         page.wait_for_text("#hash-yours header", "version 3")
@@ -350,7 +352,7 @@ async fn a_tab_carries_on_with_its_copy_and_its_hashes() -> Result<()> {
         let link = read("b49450f4/hash-link.txt")?;
         let (_, address) = link.trim().split_once('#').context("no fragment")?;
         route::go(page, address).await?;
-        until_written(page, "0.6180339887").await?;
+        until_editor_has(page, "0.6180339887").await?;
         page.wait_for_text("#hash-keys", "500").await.map(drop)
     })
     .await

@@ -13,7 +13,7 @@ fn item(id: &str) -> String {
 
 async fn seek(page: &Page, millis: u32) -> Result<()> {
     lesson::seek(page, millis).await?;
-    lesson::shown(page).await
+    lesson::until_shown(page).await
 }
 
 async fn open_paused(page: &Page) -> Result<()> {
@@ -45,7 +45,7 @@ async fn a_cache_is_put_before_two_shards_and_one_of_them_dies() -> Result<()> {
         page.wait_for_text("#item-title", "Cache").await?;
         page.click(&item("A")).await?;
         page.click("[data-command='crash A1']").await?;
-        lesson::comes_to(page, "crash A1").await?;
+        lesson::until_commands_are(page, "crash A1").await?;
         seek(page, 4_500).await?;
         page.wait_for_text("#say", "A1").await?;
         page.wait_for("#results .before").await?;
@@ -64,7 +64,7 @@ async fn a_cache_is_put_before_two_shards_and_one_of_them_dies() -> Result<()> {
         page.wait_for("#viewport[data-scrolls]").await?;
         page.click("#zoom-fit").await?;
         page.wait_for("#viewport:not([data-scrolls])").await?;
-        lesson::frames(page).await?;
+        lesson::until_painted(page).await?;
         page.click(&item("Shop")).await?;
         page.wait_for_text("#item-title", "Shop").await?;
         page.click("#calls").await?;
@@ -84,7 +84,7 @@ async fn a_cache_is_put_before_two_shards_and_one_of_them_dies() -> Result<()> {
 async fn a_part_is_added_by_keyboard_and_its_name_stays_text_through_a_reload() -> Result<()> {
     const NAME: &str = "<img src=x>";
     visit("studio-keyboard", Visit::default(), async |page| {
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         open_paused(page).await?;
         for control in [
             &*item("Customers.LoadBalancer"),
@@ -94,7 +94,7 @@ async fn a_part_is_added_by_keyboard_and_its_name_stays_text_through_a_reload() 
             page.wait_for(control).await?;
             tab_to(page, control).await?;
             press(page, [Key::Enter.into()]).await?;
-            lesson::frames(page).await?;
+            lesson::until_painted(page).await?;
         }
         tab_to(page, "#part-name").await?;
         press(page, NAME.chars().chain([Key::Enter.into()])).await?;
@@ -110,7 +110,8 @@ async fn a_part_is_added_by_keyboard_and_its_name_stays_text_through_a_reload() 
         page.click("#designs").await?;
         page.wait_for_text("#saved-designs", "5 parts").await?;
         page.assert_accessible().await?;
-        let (name, text) = saved::by(page, "#designs-dialog .row > :last-child").await?;
+        let (name, text) =
+            saved::download_by_clicking(page, "#designs-dialog .row > :last-child").await?;
         ensure!(
             name.ends_with(".toml") && text.contains(NAME),
             "{name}: {text}"
@@ -139,8 +140,8 @@ async fn a_phone_shows_the_picture_with_the_sentence_and_the_settings() -> Resul
                 ],
             )
             .await?;
-            layout::assert_sound(page, ".top", false, "the header").await?;
-            lesson::frames(page).await?;
+            layout::assert_layout(page, ".top", false, "the header").await?;
+            lesson::until_painted(page).await?;
             page.click(&item("A")).await?;
             page.wait_for("#item-settings").await?;
             in_view(

@@ -8,11 +8,11 @@ use faultline_course::{Lesson, Step};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::Value;
 
-use super::code::{paste, run_by_keys, until_written, written};
+use super::code::{editor_text, paste, run_by_keys, until_editor_has};
 use super::support::cli::faultline_output;
 use super::support::course::COURSE;
 use super::support::keyboard::{Key, press};
-use super::support::layout::assert_sound;
+use super::support::layout::assert_layout;
 use super::support::lesson::{self, content, step};
 use super::support::route;
 
@@ -22,16 +22,17 @@ const EDITOR: &str = "document.getElementById('code-editor').shadowRoot";
 const COUNT: &str = "document.querySelector('test-count').shadowRoot";
 
 const WRONG: &str = "def on_message(node, message):\n    node.reply(message, {'echo': 'wrong'})";
-/// Backtracks for hours, within one operation that only ending the worker can stop.
+/// A program whose regular expression backtracks for hours, within one operation that only ending
+/// the worker can stop.
 const STUCK: &str = "import re\n\ndef on_message(node, message):\n    re.match('(a+)+b', 'a' * 60)";
-/// Fails several scenarios, one of them because its number is too big.
+/// A hash that fails several scenarios, one of them because its number is too big.
 const UNBOUNDED_HASH: &str =
     "def hash(key):\n    h = 0\n    for c in key:\n        h = h * 31 + ord(c)\n    return h";
 
 fn laptop() -> Visit {
     Visit {
         size: (1366, 680),
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     }
 }
@@ -49,7 +50,7 @@ fn edited() -> String {
 }
 
 /// Waits for a part of the tab, and returns its text.
-async fn part(page: &Page, root: &str, selector: &str) -> Result<String> {
+async fn text_of_part(page: &Page, root: &str, selector: &str) -> Result<String> {
     let found = format!("{root}?.querySelector({selector:?})");
     page.until(&found).await?;
     let text = page.run(&format!("return {found}.textContent;")).await?;
@@ -57,26 +58,26 @@ async fn part(page: &Page, root: &str, selector: &str) -> Result<String> {
 }
 
 /// Presses a button of the tab by keyboard.
-async fn act(page: &Page, root: &str, action: &str) -> Result<()> {
+async fn press_action(page: &Page, root: &str, action: &str) -> Result<()> {
     let button = format!("[data-action={action}]");
-    part(page, root, &button).await?;
+    text_of_part(page, root, &button).await?;
     page.run(&format!("{root}.querySelector({button:?}).focus();"))
         .await?;
     press(page, [Key::Enter.into()]).await
 }
 
-async fn fail(page: &Page, program: &str) -> Result<()> {
+async fn run_failing_program(page: &Page, program: &str) -> Result<()> {
     paste(page, program).await?;
     run_by_keys(page).await?;
-    part(page, COUNT, ".failed").await?;
+    text_of_part(page, COUNT, ".failed").await?;
     page.wait_for("#code-said:not(:has(progress))").await?;
     Ok(())
 }
 
 /// Waits until the lesson's tile on the home page says something.
-async fn until_tile_says(page: &Page, words: &str) -> Result<()> {
+async fn until_tile_says(page: &Page, expected_text: &str) -> Result<()> {
     let tile = format!("[data-lesson='{ECHO}']");
-    page.wait_for_text(&tile, words).await.map(drop)
+    page.wait_for_text(&tile, expected_text).await.map(drop)
 }
 
 /// The result of `faultline grade` for a program as a hand-in.
@@ -90,15 +91,15 @@ fn graded(name: &str, program: &str) -> Result<Value> {
 async fn the_specification_is_there_before_any_run(page: &Page) -> Result<()> {
     let (lesson, exercise) = exercise()?;
     let suite = lesson.suite(&exercise.id).context("its suite")?;
-    until_written(page, "").await?;
+    until_editor_has(page, "").await?;
     page.click("#tab-tests").await?;
-    let specification = part(page, RESULTS, "section").await?;
+    let specification = text_of_part(page, RESULTS, "section").await?;
     ensure!(specification.contains(&suite.requirements[0].text));
     Ok(())
 }
 
-async fn a_failure_is_that_of_the_command_line(page: &Page) -> Result<()> {
-    fail(page, WRONG).await?;
+async fn the_failure_matches_the_command_lines(page: &Page) -> Result<()> {
+    run_failing_program(page, WRONG).await?;
     let shown = content(page, "#goal").await?;
     let grade = graded("wrong-echo.py", WRONG)?;
     let count = format!("{} of {} run", grade["runs_passed"], grade["runs"]);
@@ -108,40 +109,46 @@ async fn a_failure_is_that_of_the_command_line(page: &Page) -> Result<()> {
         "the page says {shown:?}, and the command line {grade}"
     );
     page.assert_accessible().await?;
-    assert_sound(page, "body", false, "a failed test").await
+    assert_layout(page, "body", false, "a failed test").await
 }
 
 async fn a_reload_keeps_edits_and_results(page: &Page) -> Result<()> {
-    let failure = part(page, RESULTS, ".found").await?;
+    let failure = text_of_part(page, RESULTS, ".found").await?;
     paste(page, &edited()).await?;
-    let banner = part(page, RESULTS, ".banner").await?;
+    let banner = text_of_part(page, RESULTS, ".banner").await?;
     ensure!(banner.contains("out of date"), "{banner}");
     lesson::address(page).await?;
 
     page.client.refresh().await?;
-    lesson::shown(page).await?;
-    until_written(page, &edited()).await?;
+    lesson::until_shown(page).await?;
+    until_editor_has(page, &edited()).await?;
     page.click("#tab-tests").await?;
-    let kept = part(page, RESULTS, ".stale .found").await?;
-    ensure!(kept == failure, "{failure:?} has become {kept:?}");
+    let stale_failure = text_of_part(page, RESULTS, ".stale .found").await?;
+    ensure!(
+        stale_failure == failure,
+        "{failure:?} has become {stale_failure:?}"
+    );
     page.click("#code-staged").await?;
-    part(page, COUNT, ".failed").await?;
-    ensure!(written(page).await? == WRONG, "another program is shown");
+    text_of_part(page, COUNT, ".failed").await?;
+    ensure!(
+        editor_text(page).await? == WRONG,
+        "another program is shown"
+    );
     page.click("#code-own").await?;
-    until_written(page, &edited()).await
+    until_editor_has(page, &edited()).await
 }
 
 /// The stage shows the program as it was tested, while the editor keeps the later edits.
 async fn a_failure_is_shown_on_the_stage(page: &Page) -> Result<()> {
     let at = step(page).await?;
-    act(page, RESULTS, "show").await?;
+    press_action(page, RESULTS, "show").await?;
     page.wait_for_text("#event", ", run ").await?;
     page.wait_for("#code-said:not(:has(progress))").await?;
-    ensure!(written(page).await? == edited() && step(page).await? == at);
+    ensure!(editor_text(page).await? == edited() && step(page).await? == at);
     page.wait_for_text(".debug-status", "You have edited")
         .await?;
     page.click("#tab-tests").await?;
-    part(page, RESULTS, ".open").await.map(drop)
+    text_of_part(page, RESULTS, ".open").await.map(drop)
 }
 
 async fn a_link_brings_its_program_without_results(
@@ -150,11 +157,11 @@ async fn a_link_brings_its_program_without_results(
     program: &str,
 ) -> Result<()> {
     lesson::follow(page, &link[link.find('#').context("a fragment")?..]).await?;
-    until_written(page, program).await?;
+    until_editor_has(page, program).await?;
     page.click("#tab-tests").await?;
-    part(page, RESULTS, ".rows:not(:has(.failed))").await?;
+    text_of_part(page, RESULTS, ".rows:not(:has(.failed))").await?;
     page.click("#code-own").await?;
-    until_written(page, &edited()).await
+    until_editor_has(page, &edited()).await
 }
 
 async fn a_pass_solves_the_exercise_and_the_learner_goes_on(page: &Page) -> Result<()> {
@@ -163,17 +170,17 @@ async fn a_pass_solves_the_exercise_and_the_learner_goes_on(page: &Page) -> Resu
     let solution = lesson.solution(Some(exercise));
     paste(page, &format!("{solution}def spare():\n    pass\n# mine")).await?;
     run_by_keys(page).await?;
-    part(page, RESULTS, ".banner.passed").await?;
-    let line = part(page, RESULTS, ".untested button").await?;
+    text_of_part(page, RESULTS, ".banner.passed").await?;
+    let line = text_of_part(page, RESULTS, ".untested button").await?;
     ensure!(line == (solution.lines().count() + 2).to_string(), "{line}");
-    ensure!(part(page, EDITOR, ".cm-untested").await?.trim() == "pass");
+    ensure!(text_of_part(page, EDITOR, ".cm-untested").await?.trim() == "pass");
     page.wait_for(".workspace:has(#standing.solved)").await?;
     ensure!(step(page).await? == at, "passing has left the exercise");
     page.assert_accessible().await?;
-    act(page, RESULTS, "continue").await?;
+    press_action(page, RESULTS, "continue").await?;
     page.until("!document.getElementById('tab-tests')").await?;
     ensure!(step(page).await?.0 == at.0 + 1);
-    ensure!(written(page).await?.ends_with("# mine"));
+    ensure!(editor_text(page).await?.ends_with("# mine"));
     page.open("").await?;
     until_tile_says(page, ", solved").await
 }
@@ -186,10 +193,10 @@ async fn a_failure_is_shown_and_kept_and_only_a_pass_solves_the_exercise() -> Re
         the_specification_is_there_before_any_run(page)
             .await
             .context("before any run")?;
-        let theirs = format!("{WRONG}\n# theirs");
-        fail(page, &theirs).await?;
+        let other_program = format!("{WRONG}\n# theirs");
+        run_failing_program(page, &other_program).await?;
         let link = lesson::address(page).await?;
-        a_failure_is_that_of_the_command_line(page)
+        the_failure_matches_the_command_lines(page)
             .await
             .context("failing")?;
         a_reload_keeps_edits_and_results(page)
@@ -198,7 +205,7 @@ async fn a_failure_is_shown_and_kept_and_only_a_pass_solves_the_exercise() -> Re
         a_failure_is_shown_on_the_stage(page)
             .await
             .context("showing the failure")?;
-        a_link_brings_its_program_without_results(page, &link, &theirs)
+        a_link_brings_its_program_without_results(page, &link, &other_program)
             .await
             .context("following a link")?;
         a_pass_solves_the_exercise_and_the_learner_goes_on(page)
@@ -222,7 +229,7 @@ async fn a_graders_link_explains_its_failure_until_the_program_changes(page: &Pa
     page.wait_for("#code-said:not(:has(progress))").await?;
     page.assert_accessible().await?;
 
-    fail(page, &edited()).await?;
+    run_failing_program(page, &edited()).await?;
     page.wait_for_text("#event", &format!("Failed: {name}"))
         .await?;
     page.until("!document.getElementById('test-feedback')")
@@ -233,7 +240,7 @@ async fn a_graders_link_explains_its_failure_until_the_program_changes(page: &Pa
 
 async fn pasted_tabs_become_spaces_except_in_strings(page: &Page) -> Result<()> {
     paste(page, "if True:\n\ttext = '''a\tb\n\tc'''").await?;
-    until_written(page, "if True:\n    text = '''a\tb\n\tc'''").await
+    until_editor_has(page, "if True:\n    text = '''a\tb\n\tc'''").await
 }
 
 async fn stopped_tests_are_undecided(page: &Page) -> Result<()> {
@@ -241,8 +248,8 @@ async fn stopped_tests_are_undecided(page: &Page) -> Result<()> {
     run_by_keys(page).await?;
     page.until(&format!("/^0 of \\d+ runs made/.test({COUNT}.textContent)"))
         .await?;
-    act(page, COUNT, "stop").await?;
-    part(page, RESULTS, ".banner.undecided").await?;
+    press_action(page, COUNT, "stop").await?;
+    text_of_part(page, RESULTS, ".banner.undecided").await?;
     page.click("#code-stop").await?;
     page.wait_for("#task:not(:has(#standing))").await.map(drop)
 }
@@ -250,14 +257,14 @@ async fn stopped_tests_are_undecided(page: &Page) -> Result<()> {
 async fn a_viewed_solution_is_not_solving(page: &Page) -> Result<()> {
     page.click("#code-solution").await?;
     run_by_keys(page).await?;
-    part(page, RESULTS, ".banner.passed").await?;
-    let standing = content(page, "#standing").await?;
-    ensure!(standing == "Solution viewed", "{standing}");
+    text_of_part(page, RESULTS, ".banner.passed").await?;
+    let status = content(page, "#standing").await?;
+    ensure!(status == "Solution viewed", "{status}");
     Ok(())
 }
 
 async fn a_graders_link_keeps_its_programs_error_in_view(page: &Page) -> Result<()> {
-    // It fails before its run has anything to show.
+    // This program fails before its run has anything to show.
     let program = "def on_start(node):\n    1 / 0\ndef on_message(node, message):\n    pass";
     let grade = graded("broken-echo.py", program)?;
     let link = grade["scenarios"][0]["failure"]["link"].as_str();
@@ -270,7 +277,8 @@ async fn a_graders_link_keeps_its_programs_error_in_view(page: &Page) -> Result<
         .map(drop)
 }
 
-/// The page has been loaded again since, so this comes from the device's storage.
+/// The page has been reloaded since the solution was viewed, so that fact must come from the
+/// storage.
 async fn the_home_page_knows_that_the_solution_was_viewed(page: &Page) -> Result<()> {
     route::go(page, "#/").await?;
     until_tile_says(page, ", solution viewed").await?;
@@ -309,21 +317,21 @@ async fn a_graders_link_is_explained_and_neither_stopping_nor_viewing_solves_it(
 async fn failures_come_first_can_all_be_seen_and_leave_the_task_readable() -> Result<()> {
     visit("suite-room", laptop(), async |page| {
         lesson::open(page, "#/13-hash?step=ring").await?;
-        fail(page, UNBOUNDED_HASH).await?;
-        part(page, RESULTS, ".open:first-child + li .failed").await?;
-        let key = part(page, RESULTS, ".key").await?;
+        run_failing_program(page, UNBOUNDED_HASH).await?;
+        text_of_part(page, RESULTS, ".open:first-child + li .failed").await?;
+        let key = text_of_part(page, RESULTS, ".key").await?;
         assert!(
             key.contains("Seed: ") && key.contains("Efficiency: "),
             "{key}"
         );
-        act(page, COUNT, "expand").await?;
+        press_action(page, COUNT, "expand").await?;
         page.until(&format!(
             "{RESULTS}.querySelector('.rows').getBoundingClientRect().bottom
                 <= document.getElementById('code-tests').getBoundingClientRect().bottom"
         ))
         .await?;
         page.assert_accessible().await?;
-        act(page, COUNT, "expand").await?;
+        press_action(page, COUNT, "expand").await?;
         page.until("getComputedStyle(document.querySelector('.stages')).visibility === 'visible'")
             .await?;
 

@@ -12,9 +12,9 @@ const SLIDER: &str = ".sliding input";
 
 /// A visit with reduced motion, so that playgrounds stay paused and leave the processor to the
 /// sweep.
-fn still() -> Visit {
+fn reduced_motion_visit() -> Visit {
     Visit {
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     }
 }
@@ -25,8 +25,8 @@ async fn links_to_sweeps_open_with_the_command_lines_results() -> Result<()> {
         "gossip --vary nodes=4,8 --vary mode=push,pull --metric spread_ms --seeds 1..2";
     const PROGRAM: &str = "sharding --code lessons/05-sharding/fnv.py --vary keys=20,40 \
                            --metric chi_square --until 1s";
-    visit("sweep-links", still(), async |page| {
-        saved::catch(page).await?;
+    visit("sweep-links", reduced_motion_visit(), async |page| {
+        saved::intercept_downloads(page).await?;
         page.open(&link(GOSSIP)?).await?;
         (saves_what_the_command_line_writes(page, GOSSIP).await).context("a system")?;
         follow(page, &link(PROGRAM)?).await?;
@@ -39,7 +39,7 @@ async fn links_to_sweeps_open_with_the_command_lines_results() -> Result<()> {
 
 #[tokio::test]
 async fn sweeps_are_made_in_what_if_in_a_step_and_in_a_goal() -> Result<()> {
-    visit("sweeps", still(), async |page| {
+    visit("sweeps", reduced_motion_visit(), async |page| {
         clock::hurry_frames(page).await?;
         (what_if_refuses_mistakes_stops_and_survives_a_reload(page).await)
             .context("Plot a sweep")?;
@@ -59,7 +59,8 @@ fn link(flags: &str) -> Result<String> {
     Ok(sweep(&format!("{flags} --link"))?.trim().to_owned())
 }
 
-/// Unlike [`lesson::follow`], it does not wait for the stage, which the chart covers.
+/// Follows a link. Unlike [`lesson::follow`], this does not wait for the stage, which the chart
+/// covers.
 async fn follow(page: &Page, address: &str) -> Result<()> {
     let leave =
         format!("window.oldStage = document.getElementById('stage'); location.hash = {address:?};");
@@ -81,7 +82,8 @@ async fn set(page: &Page, field: &str, value: &str) -> Result<()> {
 async fn saves_what_the_command_line_writes(page: &Page, flags: &str) -> Result<()> {
     page.wait_for(COMPLETE).await?;
     for format in ["csv", "svg"] {
-        let (_, file) = saved::by(page, &format!("[data-action={format}]")).await?;
+        let (_, file) =
+            saved::download_by_clicking(page, &format!("[data-action={format}]")).await?;
         ensure!(
             file == sweep(&format!("{flags} --format {format}"))?,
             "{file}"
@@ -107,9 +109,9 @@ async fn a_click_on_a_point_opens_its_run(page: &Page) -> Result<()> {
     let (_, top, ..) = page.wait_for(COMPLETE).await?.rectangle().await?;
     stage::drag(page, &[(left + width - 12.0, top + 32.0)]).await?;
     page.wait_for_text(".way-back", "in this run: 100").await?;
-    lesson::shown(page).await?;
+    lesson::until_shown(page).await?;
     lesson::open_panel(page, "#tab-figures").await?;
-    lesson::expect(page, "run", &[("keys_total", "100")]).await?;
+    lesson::expect_metrics(page, "run", &[("keys_total", "100")]).await?;
     page.client.back().await?;
     page.wait_for_text(".sweep[data-complete] .sweep-at", "100")
         .await?;
@@ -151,7 +153,7 @@ async fn a_steps_chart_leads_to_a_run_and_back_by_keyboard(page: &Page) -> Resul
     page.wait_for_text(".way-back", "200 (4 nodes)").await?;
     page.click("#back-to-chart").await?;
     page.wait_for_text(".sweep-at", "200").await?;
-    lesson::go_on(page).await?;
+    lesson::complete_step(page).await?;
     page.until("!document.querySelector('.sweep')").await
 }
 
@@ -159,12 +161,12 @@ async fn a_tested_setting_leaves_a_point_beside_the_theory(page: &Page) -> Resul
     goal::open(page, "#/05-sharding?step=one-place").await?;
     tab_to(page, SLIDER).await?;
     press(page, [Key::Right.into()]).await?;
-    goal::ready(page).await?;
+    goal::until_ready(page).await?;
     goal::finish(page).await?;
-    let words = lesson::label(page, ".sliding canvas").await?;
+    let label = lesson::label(page, ".sliding canvas").await?;
     ensure!(
-        words.contains("321 at 2.") && words.contains("Theory:"),
-        "{words}"
+        label.contains("321 at 2.") && label.contains("Theory:"),
+        "{label}"
     );
     Ok(())
 }

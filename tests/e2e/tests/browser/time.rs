@@ -1,4 +1,5 @@
-//! Time: it runs, rests, goes back exactly, and can be dragged anywhere.
+//! Tests the controls of time: playing, pausing, stepping back to exactly the same state, and
+//! dragging the slider.
 
 use std::time::Duration;
 
@@ -20,9 +21,9 @@ async fn the_controls_of_time_and_parameters_work() -> Result<()> {
         (an_event_forward_and_back_is_the_same_moment(page).await).context("stepping")?;
         (the_clock_takes_a_time(page).await).context("the clock")?;
         (one_button_plays_and_pauses(page).await).context("playing")?;
-        lesson::afresh(page, SHARDING).await?;
+        lesson::reopen_with_empty_storage(page, SHARDING).await?;
         (a_parameter_is_changed_and_taken_back(page).await).context("a parameter")?;
-        lesson::afresh(page, "#/raft").await?;
+        lesson::reopen_with_empty_storage(page, "#/raft").await?;
         (playback_does_not_wipe_out_a_number_that_is_being_typed(page).await).context("typing")
     })
     .await
@@ -32,18 +33,18 @@ async fn the_controls_of_time_and_parameters_work() -> Result<()> {
 async fn drag(page: &Page, from: f64, to: f64) -> Result<()> {
     let scrub = page.wait_for("#scrub").await?;
     let (_, _, width, _) = scrub.rectangle().await?;
-    let place = |part: f64| PointerAction::MoveToElement {
+    let move_to = |fraction: f64| PointerAction::MoveToElement {
         element: scrub.clone(),
         duration: Some(Duration::from_millis(30)),
-        x: ((part - 0.5) * (width - 4.0)).round(),
+        x: ((fraction - 0.5) * (width - 4.0)).round(),
         y: 0.0,
     };
     let mouse = MouseActions::new("mouse".to_owned())
-        .then(place(from))
+        .then(move_to(from))
         .then(PointerAction::Down {
             button: MOUSE_BUTTON_LEFT,
         })
-        .then(place(to))
+        .then(move_to(to))
         .then(PointerAction::Up {
             button: MOUSE_BUTTON_LEFT,
         });
@@ -59,7 +60,7 @@ async fn the_slider_goes_anywhere_and_back(page: &Page) -> Result<()> {
         start.time
     );
     drag(page, 0.0, 1.0).await?;
-    lesson::rest(page).await?;
+    lesson::until_paused(page).await?;
     let end = moment(page).await?;
     ensure!(end.time.starts_with("20"), "the right end is {}", end.time);
     lesson::seek(page, 1_100).await?;
@@ -73,8 +74,8 @@ async fn the_slider_goes_anywhere_and_back(page: &Page) -> Result<()> {
 
     // The address holds the same moment.
     let address = lesson::address(page).await?;
-    let (_, part) = address.split_once('#').context("no fragment")?;
-    lesson::reopen(page, &format!("#{part}")).await?;
+    let (_, fragment) = address.split_once('#').context("no fragment")?;
+    lesson::reopen(page, &format!("#{fragment}")).await?;
     page.wait_for("[data-fingerprint='run']").await?;
     let opened = moment(page).await?;
     ensure!(
@@ -118,7 +119,7 @@ async fn the_clock_takes_a_time(page: &Page) -> Result<()> {
             .await?;
         page.keys(text).await?;
         press(page, [Key::Enter.into()]).await?;
-        lesson::rest(page).await
+        lesson::until_paused(page).await
     };
     type_in("1.25").await?;
     ensure!(
@@ -143,19 +144,19 @@ async fn one_button_plays_and_pauses(page: &Page) -> Result<()> {
     let before = lesson::time(page).await?;
     page.click("#press-play").await?;
     lesson::until_changed(page, "[data-time]", &before).await?;
-    ensure!(lesson::plays(page).await?, "Play does not play");
+    ensure!(lesson::is_playing(page).await?, "Play does not play");
     page.click("#press-play").await?;
-    lesson::rest(page).await?;
-    let rested = lesson::time(page).await?;
+    lesson::until_paused(page).await?;
+    let paused_at = lesson::time(page).await?;
     ensure!(
-        seconds(&rested)? > seconds(&before)?,
-        "time stands at {rested}"
+        seconds(&paused_at)? > seconds(&before)?,
+        "time stands at {paused_at}"
     );
     Ok(())
 }
 
 /// The stage's pictures, once they differ from `old`.
-async fn changed(page: &Page, old: &[String]) -> Result<Vec<String>> {
+async fn changed_pictures(page: &Page, old: &[String]) -> Result<Vec<String>> {
     eventually(async || {
         // The other pane may be a frame later.
         let new = pixels::steady_hashes(page, STAGE).await?;
@@ -170,14 +171,20 @@ async fn a_parameter_is_changed_and_taken_back(page: &Page) -> Result<()> {
     lesson::open_panel(page, "#panel-settings").await?;
     let before = pixels::hashes(page, STAGE).await?;
     lesson::set(page, "virtual_nodes", "1").await?;
-    let other = changed(page, &before).await?;
+    let other = changed_pictures(page, &before).await?;
     ensure!(other.last() != before.last(), "the ring is the same");
     // In the field, the hot-key would be typed as a letter.
     page.run("document.activeElement.blur()").await?;
     press(page, ['z']).await?;
-    ensure!(changed(page, &other).await? == before, "not undone");
+    ensure!(
+        changed_pictures(page, &other).await? == before,
+        "not undone"
+    );
     press(page, ['y']).await?;
-    ensure!(changed(page, &before).await? == other, "not done again");
+    ensure!(
+        changed_pictures(page, &before).await? == other,
+        "not done again"
+    );
 
     // A value that is not allowed is refused in words, and the run stays.
     lesson::set(page, "virtual_nodes", "5000").await?;

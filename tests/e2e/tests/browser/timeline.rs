@@ -4,9 +4,9 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
-use super::support::keyboard::{Key, is_on, press, tab_to};
-use super::support::layout::assert_sound;
-use super::support::lesson::{self, SHARDING, comes_to};
+use super::support::keyboard::{Key, has_focus, press, tab_to};
+use super::support::layout::assert_layout;
+use super::support::lesson::{self, SHARDING, until_commands_are};
 
 /// The mark of the lesson's own second command.
 const ADDED: &str = ".mark[aria-label^='add']";
@@ -14,11 +14,11 @@ const ADDED: &str = ".mark[aria-label^='add']";
 #[tokio::test]
 async fn marks_are_edited_and_conditions_searched_for() -> Result<()> {
     // The playgrounds stand still, and leave the processor to the test.
-    let still = Visit {
-        still: true,
+    let reduced_motion = Visit {
+        reduced_motion: true,
         ..Visit::default()
     };
-    visit("timeline", still, async |page| {
+    visit("timeline", reduced_motion, async |page| {
         lesson::open_with_figures(page, SHARDING).await?;
         (a_mark_is_moved_by_keyboard(page).await).context("moving a mark")?;
         (a_mark_is_rewritten_and_removed_by_keyboard(page).await).context("rewriting a mark")?;
@@ -27,7 +27,7 @@ async fn marks_are_edited_and_conditions_searched_for() -> Result<()> {
         lesson::follow(page, "#/raft").await?;
         (a_long_condition_stays_in_its_column(page).await).context("a long condition")?;
         page.resize(1280, 800).await?;
-        lesson::afresh(page, "#/quorum").await?;
+        lesson::reopen_with_empty_storage(page, "#/quorum").await?;
         (close_marks_are_gathered_and_can_still_be_edited(page).await).context("close marks")
     })
     .await
@@ -54,8 +54,8 @@ async fn an_events_editor_fits_the_window_and_labels_its_fields() -> Result<()> 
         ensure!(labels == json!(["Time (s)", "Command"]), "{labels}");
         for (width, height) in [(390, 750), (320, 568), (768, 1024), (1366, 680)] {
             page.resize(width, height).await?;
-            lesson::frames(page).await?;
-            assert_sound(page, ".mark-editor", false, &format!("at {width} px")).await?;
+            lesson::until_painted(page).await?;
+            assert_layout(page, ".mark-editor", false, &format!("at {width} px")).await?;
         }
         // The marks follow a window that shrinks while the run stands still.
         page.resize(390, 750).await?;
@@ -67,7 +67,7 @@ async fn an_events_editor_fits_the_window_and_labels_its_fields() -> Result<()> 
         page.click("#mark-close").await?;
         page.until("!document.querySelector('.mark-editor')")
             .await?;
-        lesson::frames(page).await?;
+        lesson::until_painted(page).await?;
         page.resize(390, 750).await?;
         page.until("document.documentElement.scrollWidth === 390")
             .await?;
@@ -86,7 +86,10 @@ async fn a_mark_is_moved_by_keyboard(page: &Page) -> Result<()> {
     press(page, [Key::Left.into(), Key::Left.into()]).await?;
     page.wait_for(&format!("{ADDED}:not([aria-label='{before}'])"))
         .await?;
-    ensure!(is_on(page, ADDED).await?, "a moved mark loses the focus");
+    ensure!(
+        has_focus(page, ADDED).await?,
+        "a moved mark loses the focus"
+    );
     press(page, ['z', 'z']).await?;
     page.wait_for(&format!(".mark[aria-label='{before}']"))
         .await?;
@@ -100,8 +103,11 @@ async fn a_mark_is_rewritten_and_removed_by_keyboard(page: &Page) -> Result<()> 
     tab_to(page, ADDED).await?;
     press(page, [Key::Enter.into()]).await?;
     page.wait_for(".mark-editor").await?;
-    ensure!(is_on(page, "#mark-text").await?, "the form has no focus");
-    assert_sound(page, ".strip", false, "with a mark's form").await?;
+    ensure!(
+        has_focus(page, "#mark-text").await?,
+        "the form has no focus"
+    );
+    assert_layout(page, ".strip", false, "with a mark's form").await?;
     page.assert_accessible().await?;
     press(page, "explode B\u{e007}".chars()).await?;
     page.wait_for_text(".mark-editor [role=alert]", "crash")
@@ -109,7 +115,7 @@ async fn a_mark_is_rewritten_and_removed_by_keyboard(page: &Page) -> Result<()> 
     let field = page.wait_for("#mark-text").await?;
     field.clear().await?;
     field.send_keys("crash B\u{e007}").await?;
-    comes_to(page, "lookup user_123; crash B").await?;
+    until_commands_are(page, "lookup user_123; crash B").await?;
 
     // A command that has no effect says why.
     press(page, [Key::Enter.into()]).await?;
@@ -120,7 +126,7 @@ async fn a_mark_is_rewritten_and_removed_by_keyboard(page: &Page) -> Result<()> 
     let name = lesson::label(page, ".mark.refused").await?;
     ensure!(name.contains("had no effect: node B is up"), "{name}");
     press(page, [Key::Delete.into()]).await?;
-    comes_to(page, "lookup user_123").await
+    until_commands_are(page, "lookup user_123").await
 }
 
 async fn a_search_stops_where_its_condition_holds(page: &Page) -> Result<()> {
@@ -130,7 +136,7 @@ async fn a_search_stops_where_its_condition_holds(page: &Page) -> Result<()> {
     let value = page.wait_for("#until-value").await?;
     value.send_keys("40\u{e007}").await?;
     page.wait_for_text("#found", "keys_moved is 40").await?;
-    lesson::expect(page, "modulo", &[("keys_moved", "40")]).await?;
+    lesson::expect_metrics(page, "modulo", &[("keys_moved", "40")]).await?;
     Ok(())
 }
 

@@ -3,7 +3,9 @@
 use anyhow::{Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
-use super::support::lesson::{self, SHARDING, content, expect, go_on, metric, open_panel, step};
+use super::support::lesson::{
+    self, SHARDING, complete_step, content, expect_metrics, metric, open_panel, step,
+};
 
 /// Replaces the text nodes as Chrome's translation does, but keeps the words.
 const TRANSLATE: &str = "
@@ -27,19 +29,19 @@ async fn translate(page: &Page) -> Result<()> {
 async fn a_translated_lesson_goes_on() -> Result<()> {
     visit("translated", Visit::default(), async |page| {
         lesson::open_with_figures(page, SHARDING).await?;
-        expect(
+        expect_metrics(
             page,
             "modulo",
             &[("keys_moved", "746"), ("node.A.keys", "230")],
         )
         .await?;
-        expect(page, "ring", &[("keys_moved", "246")]).await?;
+        expect_metrics(page, "ring", &[("keys_moved", "246")]).await?;
         let (_, last) = step(page).await?;
         let mut events = Vec::new();
         while step(page).await?.0 < last {
             translate(page).await?;
             events.push(content(page, "#event").await?);
-            go_on(page).await?;
+            complete_step(page).await?;
         }
         events.dedup();
         ensure!(

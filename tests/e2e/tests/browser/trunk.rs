@@ -22,7 +22,7 @@ async fn the_hash_lesson_is_solved_under_a_sub_path() -> Result<()> {
     let hosted = Visit {
         base: "/faultline/",
         size: (1366, 680),
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     };
     visit("trunk", hosted, async |page| {

@@ -4,7 +4,7 @@
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, visit_in_any_browser};
 
-use super::code::{HASH, paste, run_by_keys, until_said};
+use super::code::{HASH, paste, run_by_keys, until_status_has};
 use super::engine::DEMANDING;
 use super::support::course::COURSE;
 use super::support::lesson;
@@ -85,9 +85,9 @@ async fn recursion_reaches_the_promised_depths_and_an_overflow_is_explained() ->
         open(page, HASH).await?;
         // This comes first, because it replaces the worker that still has a time limit.
         run(page, &indirect_recursion(OVERFLOWING_DEPTH)).await?;
-        until_said(page, OVERFLOW).await?;
+        until_status_has(page, OVERFLOW).await?;
         run(page, &indirect_recursion(INDIRECT_DEPTH)).await?;
-        until_said(page, "Ran in").await?;
+        until_status_has(page, "Ran in").await?;
 
         // A depth of 190 fills the stack almost exactly, so the run may overflow or succeed. A
         // success is recognised by its six-digit count of steps, which the previous run did not
@@ -103,7 +103,7 @@ async fn recursion_reaches_the_promised_depths_and_an_overflow_is_explained() ->
         let shallower = format!("depth({DIRECT_DEPTH}) + 2");
         run(page, &DEMANDING.replace("depth(190) + 1", &shallower)).await?;
         lesson::open_panel(page, "#tab-figures").await?;
-        lesson::expect(page, "yours", &[("node.C.keys", "1000")]).await
+        lesson::expect_metrics(page, "yours", &[("node.C.keys", "1000")]).await
     })
     .await
 }

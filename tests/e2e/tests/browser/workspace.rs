@@ -7,10 +7,10 @@ use faultline_e2e::fantoccini::actions::{
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
-use super::code::{paste, run_by_keys, until_said, until_written, write, written};
+use super::code::{editor_text, paste, run_by_keys, until_editor_has, until_status_has, write};
 use super::support::clock;
-use super::support::keyboard::{Key, is_on, press};
-use super::support::layout::assert_sound;
+use super::support::keyboard::{Key, has_focus, press};
+use super::support::layout::assert_layout;
 use super::support::lesson::{self, SHARDING, open_panel};
 use super::support::saved;
 
@@ -20,7 +20,7 @@ const EXERCISE: &str = "#/31-echo?step=empty";
 fn laptop() -> Visit {
     Visit {
         size: (1366, 680),
-        still: true,
+        reduced_motion: true,
         ..Visit::default()
     }
 }
@@ -29,7 +29,7 @@ fn laptop() -> Visit {
 async fn the_editor_fits_a_laptop_and_a_phone() -> Result<()> {
     visit("workspace-size", laptop(), async |page| {
         lesson::open(page, "#/31-echo").await?;
-        lesson::go_on(page).await?;
+        lesson::complete_step(page).await?;
         ready(page).await?;
         (the_editor_shows_80_columns_and_25_lines_and_can_be_resized(page).await)
             .context("on a laptop")?;
@@ -41,7 +41,7 @@ async fn the_editor_fits_a_laptop_and_a_phone() -> Result<()> {
 #[tokio::test]
 async fn programs_are_opened_written_run_and_debugged() -> Result<()> {
     visit("workspace", laptop(), async |page| {
-        saved::catch(page).await?;
+        saved::intercept_downloads(page).await?;
         lesson::open(page, EXERCISE).await?;
         ready(page).await?;
         (a_file_is_opened_and_downloaded_and_nothing_is_lost(page).await).context("files")?;
@@ -56,19 +56,19 @@ async fn programs_are_opened_written_run_and_debugged() -> Result<()> {
 /// Waits until the workspace has its editor.
 async fn ready(page: &Page) -> Result<()> {
     page.wait_for(".workspace").await?;
-    until_written(page, "").await
+    until_editor_has(page, "").await
 }
 
 /// Waits until an element of the editor has a text.
-async fn until_shown(page: &Page, selector: &str, text: &str) -> Result<()> {
+async fn until_editor_shows(page: &Page, selector: &str, text: &str) -> Result<()> {
     let all = format!("[...{EDITOR}.querySelectorAll({selector:?})]");
     let condition = format!("{all}.some((one) => one.textContent.includes({text:?}))");
     page.until(&condition).await
 }
 
 /// How many whole columns and lines of a long program are in view.
-async fn view(page: &Page) -> Result<(u32, u32)> {
-    lesson::frames(page).await?;
+async fn visible_size(page: &Page) -> Result<(u32, u32)> {
+    lesson::until_painted(page).await?;
     let script = format!(
         "const box = {EDITOR}.querySelector('.cm-scroller'), edge = box.getBoundingClientRect();
         box.scrollTo(0, 0);
@@ -84,13 +84,13 @@ async fn view(page: &Page) -> Result<(u32, u32)> {
 async fn the_editor_shows_80_columns_and_25_lines_and_can_be_resized(page: &Page) -> Result<()> {
     let long = format!("{}\n", "#".repeat(200)).repeat(60);
     page.assert_accessible().await?;
-    assert_sound(page, "body", false, "the workspace").await?;
+    assert_layout(page, "body", false, "the workspace").await?;
     paste(page, &long).await?;
-    let (columns, lines) = view(page).await?;
+    let (columns, lines) = visible_size(page).await?;
     ensure!(columns >= 80 && lines >= 25, "{columns} x {lines}");
 
     page.click("#code-maximise").await?;
-    let maximised = view(page).await?;
+    let maximised = visible_size(page).await?;
     ensure!(maximised.0 > 140 && maximised.1 > lines, "{maximised:?}");
     page.click("#code-maximise").await?;
 
@@ -112,16 +112,19 @@ async fn the_editor_shows_80_columns_and_25_lines_and_can_be_resized(page: &Page
         })
         .then(PointerAction::Up { button });
     page.client.perform_actions(drag).await?;
-    let dragged = view(page).await?.0;
+    let dragged = visible_size(page).await?.0;
     ensure!(dragged + 20 < columns, "{dragged} columns");
     press(page, [Key::Right.into()]).await?;
-    let nudged = view(page).await?.0;
+    let nudged = visible_size(page).await?.0;
     ensure!((dragged + 1..dragged + 6).contains(&nudged), "{nudged}");
 
     lesson::open(page, EXERCISE).await?;
     ready(page).await?;
     paste(page, &long).await?;
-    ensure!(view(page).await?.0 == nudged, "the width is forgotten");
+    ensure!(
+        visible_size(page).await?.0 == nudged,
+        "the width is forgotten"
+    );
     Ok(())
 }
 
@@ -135,19 +138,19 @@ async fn the_api_is_completed_explained_and_listed(page: &Page) -> Result<()> {
     ] {
         paste(page, before).await?;
         press(page, typed.chars()).await?;
-        until_shown(page, "[role=option][aria-selected]", offered).await?;
+        until_editor_shows(page, "[role=option][aria-selected]", offered).await?;
     }
     page.wait_for_text("#code-fault", "'Node'").await?;
     // CodeMirror accepts no completion in the first 75 ms after its list has opened.
     clock::after_timers(page, 150).await?;
     press(page, [Key::Tab.into()]).await?;
-    until_written(page, "self.every").await?;
+    until_editor_has(page, "self.every").await?;
 
     let word = format!(
         "const box = {EDITOR}.querySelector('.cm-cursor').getBoundingClientRect();
         return [Math.round(box.left - 20), Math.round(box.top + 8)];"
     );
-    lesson::frames(page).await?;
+    lesson::until_painted(page).await?;
     let (x, y) = serde_json::from_value(page.run(&word).await?)?;
     let hover = PointerAction::MoveTo {
         duration: None,
@@ -156,7 +159,7 @@ async fn the_api_is_completed_explained_and_listed(page: &Page) -> Result<()> {
     };
     let hover = MouseActions::new("mouse".to_owned()).then(hover);
     page.client.perform_actions(hover).await?;
-    until_shown(page, ".cm-tooltip-hover", "self.every(seconds").await?;
+    until_editor_shows(page, ".cm-tooltip-hover", "self.every(seconds").await?;
 
     page.click("#tab-task").await?;
     press(page, [Key::Right.into()]).await?;
@@ -189,14 +192,14 @@ async fn a_failed_run_shows_its_traceback_and_a_message_its_line(page: &Page) ->
         .await?;
     page.assert_accessible().await?;
     page.click("#code-error li:first-child button").await?;
-    until_shown(page, ".cm-activeLine", "    answer(node, message)").await?;
+    until_editor_shows(page, ".cm-activeLine", "    answer(node, message)").await?;
 
     paste(page, &program("'wrong'")).await?;
     run_by_keys(page).await?;
     page.wait_for("#tab-tests[aria-selected=true]").await?;
-    until_said(page, "Click a message on the stage").await?;
+    until_status_has(page, "Click a message on the stage").await?;
     press(page, [Key::Escape.into()]).await?;
-    ensure!(is_on(page, "#code-editor[tabindex='-1']").await?);
+    ensure!(has_focus(page, "#code-editor[tabindex='-1']").await?);
     press(page, [Key::Home.into()]).await?;
     page.click("#show-mechanism").await?;
     let reply = "document.querySelector(\"#mechanism .target[aria-label^='echo_ok']\")";
@@ -205,11 +208,11 @@ async fn a_failed_run_shows_its_traceback_and_a_message_its_line(page: &Page) ->
             break;
         }
         press(page, ['.']).await?;
-        lesson::frames(page).await?;
+        lesson::until_painted(page).await?;
     }
     page.run(&format!("{reply}.click();")).await?;
     page.click("[data-item='Show the line']").await?;
-    until_shown(
+    until_editor_shows(
         page,
         ".cm-lit[data-note='n1 sends echo_ok to c1']",
         "node.reply(",
@@ -218,7 +221,7 @@ async fn a_failed_run_shows_its_traceback_and_a_message_its_line(page: &Page) ->
 }
 
 /// Hands the editor a file, whose contents are a JavaScript expression.
-async fn choose(page: &Page, name: &str, contents: &str) -> Result<()> {
+async fn open_file(page: &Page, name: &str, contents: &str) -> Result<()> {
     let script = format!(
         "const input = {EDITOR}.querySelector('input'), data = new DataTransfer();
         data.items.add(new File([{contents}], {name:?}));
@@ -235,13 +238,16 @@ async fn a_file_is_opened_and_downloaded_and_nothing_is_lost(page: &Page) -> Res
         ("binary.py", "new Uint8Array([255, 0])", "not UTF-8"),
         ("notes.txt", "'a'", "ending in .py"),
     ] {
-        choose(page, name, contents).await?;
-        until_said(page, why).await?;
-        ensure!(written(page).await? == "# mine", "{name} took the editor");
+        open_file(page, name, contents).await?;
+        until_status_has(page, why).await?;
+        ensure!(
+            editor_text(page).await? == "# mine",
+            "{name} took the editor"
+        );
     }
-    choose(page, "old.star", &json!("# é\r\nx = 1\r\n").to_string()).await?;
-    until_written(page, "x = 1").await?;
-    let file = saved::by(page, "#code-download").await?;
+    open_file(page, "old.star", &json!("# é\r\nx = 1\r\n").to_string()).await?;
+    until_editor_has(page, "x = 1").await?;
+    let file = saved::download_by_clicking(page, "#code-download").await?;
     assert_eq!(file, ("echo.py".to_owned(), "# é\nx = 1\n".to_owned()));
     page.click("#code-history").await?;
     page.click(".versions label:nth-child(2)").await?;
@@ -255,9 +261,9 @@ async fn a_phone_has_a_full_width_editor_with_indent_keys(page: &Page) -> Result
     page.devtools("Emulation.setTouchEmulationEnabled", touch)
         .await?;
     page.resize(390, 750).await?;
-    lesson::afresh(page, EXERCISE).await?;
+    lesson::reopen_with_empty_storage(page, EXERCISE).await?;
     ready(page).await?;
-    assert_sound(page, "body", true, "the workspace on a phone").await?;
+    assert_layout(page, "body", true, "the workspace on a phone").await?;
     page.click("#code-to-editor").await?;
     paste(page, "pass").await?;
     let editor = format!("{EDITOR}.querySelector('.cm-editor')");
@@ -271,7 +277,7 @@ async fn a_phone_has_a_full_width_editor_with_indent_keys(page: &Page) -> Result
         let key = format!("{EDITOR}.querySelector('.cm-keys :nth-child({key})')");
         page.run(&format!("if ({key}.checkVisibility()) {key}.click();"))
             .await?;
-        assert_eq!(written(page).await?, text);
+        assert_eq!(editor_text(page).await?, text);
     }
     page.click("#code-to-task").await?;
     page.until("document.getElementById('stages').getBoundingClientRect().top > 0")
@@ -302,9 +308,9 @@ async fn a_ring_written_with_a_class_moves_246_of_1000_keys(page: &Page) -> Resu
     open_panel(page, "#panel-code").await?;
     paste(page, RING).await?;
     run_by_keys(page).await?;
-    until_said(page, "Ran in").await?;
+    until_status_has(page, "Ran in").await?;
     open_panel(page, "#tab-figures").await?;
     page.wait_for("td[data-metric='keys_moved']").await?;
     // Without the pasted program, this pane moves 746 keys.
-    lesson::expect(page, "modulo", &[("keys_moved", "246")]).await
+    lesson::expect_metrics(page, "modulo", &[("keys_moved", "246")]).await
 }

@@ -36,7 +36,8 @@ pub async fn runs(page: &Page) -> Result<()> {
     print("the longest gap between frames meanwhile", None, &longest)
 }
 
-/// A comment makes each run a new program, which the page cannot replace with its built-in hash.
+/// Times five runs of a hash. A comment makes each run a new program, which the page cannot replace
+/// with its built-in hash.
 async fn repeat(page: &Page, hash: KnownHash) -> Result<[Value; 3]> {
     let mut runs = Vec::new();
     for number in 0..5 {

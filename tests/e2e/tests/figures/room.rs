@@ -18,7 +18,7 @@ pub async fn vote(page: &Page) -> Result<()> {
     page.before_load(include_str!("room.js")).await?;
     page.open("#/06-quorums?step=one-down").await?;
     let link = call(page, "openVote", json!(broker.address())).await?;
-    // It exits when its input closes, so a failure here leaves nothing running.
+    // The simulated class exits when its input closes, so a failure here leaves nothing running.
     let mut class = Command::new("node")
         .args([
             CLASS,

@@ -21,7 +21,7 @@ const SYSTEMS: [&str; 7] = [
 ];
 const RESULT_BUDGET_MS: f64 = 100.0;
 /// A drag goes this many stops to either side of the playground's own value.
-const REACH: u32 = 5;
+const DRAG_STOPS: u32 = 5;
 /// The largest allowed ratio of memory after a minute of dragging to memory after the first round.
 const GROWTH_MAX: f64 = 1.1;
 
@@ -30,7 +30,7 @@ pub async fn drags(page: &Page) -> Result<()> {
     page.before_load(include_str!("sliders.js")).await?;
     for system in SYSTEMS {
         open(page, system).await?;
-        let times = drag_each_slider(page, REACH).await?;
+        let times = drag_each_slider(page, DRAG_STOPS).await?;
         let budget = Some(RESULT_BUDGET_MS);
         print(&format!("{system}: result"), budget, &times["resultsMs"])?;
         let times = drag_each_slider(page, u32::MAX).await?;
@@ -49,11 +49,11 @@ pub async fn drags(page: &Page) -> Result<()> {
     open(page, "gossip").await?;
     // The trace grows with the cursor, so both readings are taken where it is longest.
     page.run("pauseAtEnd();").await?;
-    drag_each_slider(page, REACH).await?;
+    drag_each_slider(page, DRAG_STOPS).await?;
     let first = settled_megabytes(page).await?;
     let start = Instant::now();
     while start.elapsed() < Duration::from_secs(60) {
-        drag_each_slider(page, REACH).await?;
+        drag_each_slider(page, DRAG_STOPS).await?;
     }
     let figure = json!({
         "figure": "memory after a minute of dragging",
@@ -74,12 +74,12 @@ async fn open(page: &Page, system: &str) -> Result<()> {
 }
 
 /// Drags each slider in a separate script call, because a drag to the largest settings is slow.
-async fn drag_each_slider(page: &Page, reach: u32) -> Result<Value> {
+async fn drag_each_slider(page: &Page, stops: u32) -> Result<Value> {
     let count = page.run("return sliders().length;").await?;
     page.run("window.times = { resultsMs: [], framesMs: [] };")
         .await?;
     for index in 0..count.as_u64().unwrap_or_default() {
-        page.run(&format!("await drag(sliders()[{index}], {reach}, times);"))
+        page.run(&format!("await drag(sliders()[{index}], {stops}, times);"))
             .await?;
     }
     page.run("return times;").await

@@ -65,19 +65,19 @@ async fn minute(page: &Page, thousands: u32) -> Result<()> {
         times.push(seek["ms"].clone());
         frames.push(seek["longestMs"].clone());
     }
-    let what = format!("studio, {thousands},000 requests/s");
+    let label = format!("studio, {thousands},000 requests/s");
     print(
-        &format!("{what}: a minute"),
+        &format!("{label}: a minute"),
         Some(BUDGET_MS * f64::from(thousands)),
         &times.into(),
     )?;
     print(
-        &format!("{what}: longest frame"),
+        &format!("{label}: longest frame"),
         Some(FRAME_BUDGET_MS),
         &frames.into(),
     )?;
     let memory = json!({
-        "figure": format!("{what}: memory"), "megabytes": megabytes, "budget_mb": MEMORY_BUDGET_MB,
+        "figure": format!("{label}: memory"), "megabytes": megabytes, "budget_mb": MEMORY_BUDGET_MB,
     });
     println!("{memory}");
     Ok(())

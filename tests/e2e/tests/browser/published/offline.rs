@@ -10,62 +10,62 @@ use serde_json::json;
 
 use crate::browser::code;
 use crate::browser::support::lesson::{self, SHARDING};
-use crate::browser::support::site::Copy;
+use crate::browser::support::site::SiteCopy;
 
 /// A visit to a copy of the site that may store itself for offline use.
-fn kept_visit(site: &Copy) -> Visit {
+fn offline_visit(site: &SiteCopy) -> Visit {
     Visit {
         base: "/faultline/",
         at_start: true,
-        keeps: true,
+        stores_offline_copy: true,
         ..site.visit()
     }
 }
 
 /// Runs JavaScript that gives a promise, and waits for what it gives.
-async fn awaited(page: &Page, promise: &str) -> Result<serde_json::Value> {
+async fn await_promise(page: &Page, promise: &str) -> Result<serde_json::Value> {
     let script = format!("({promise}).then(arguments[0], (error) => arguments[0](String(error)));");
     Ok(page.client.execute_async(&script, Vec::new()).await?)
 }
 
 /// Waits until the service worker has stored the site and answers the page's requests.
-async fn kept(page: &Page) -> Result<()> {
+async fn until_stored_offline(page: &Page) -> Result<()> {
     let controlled = "new Promise((done) => {
         const worker = navigator.serviceWorker;
         if (worker.controller) done(true);
         else worker.addEventListener('controllerchange', () => done(true));
     })";
-    let kept = awaited(page, controlled).await?;
-    ensure!(kept == true, "the site is not kept: {kept}");
+    let is_stored = await_promise(page, controlled).await?;
+    ensure!(is_stored == true, "the site is not kept: {is_stored}");
     Ok(())
 }
 
 /// The names of the browser's caches for the site.
 async fn versions(page: &Page) -> Result<Vec<String>> {
     Ok(serde_json::from_value(
-        awaited(page, "caches.keys()").await?,
+        await_promise(page, "caches.keys()").await?,
     )?)
 }
 
 #[tokio::test]
 async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
-    let site = Copy::new("offline")?;
-    visit("offline", kept_visit(&site), async |page| {
-        kept(page).await?;
+    let site = SiteCopy::new("offline")?;
+    visit("offline", offline_visit(&site), async |page| {
+        until_stored_offline(page).await?;
         page.assert_clean().await?;
         let parts =
             "caches.keys().then(([name]) => caches.open(name)).then((cache) => cache.keys())
             .then((files) => files.map(({ url }) => url.split('/').pop()))";
-        let parts: Vec<String> = serde_json::from_value(awaited(page, parts).await?)?;
+        let parts: Vec<String> = serde_json::from_value(await_promise(page, parts).await?)?;
         let has = |name: &str| parts.iter().any(|part| part == name);
         ensure!(
             has("lesson_copy.bin") && !has("editor.bin"),
             "a learner needs to open edited lessons, but not their editor"
         );
-        let off = json!({
+        let offline = json!({
             "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0,
         });
-        page.devtools("Network.emulateNetworkConditions", off)
+        page.devtools("Network.emulateNetworkConditions", offline)
             .await?;
         // The emulated network conditions do not apply to the service worker's own requests.
         site.remove("")?;
@@ -73,11 +73,11 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
         page.open("").await?;
         page.wait_for("#app:not(:has(#starting)) h1").await?;
         lesson::open(page, SHARDING).await?;
-        lesson::go_on(page).await?;
+        lesson::complete_step(page).await?;
         let at = lesson::step(page).await?;
         lesson::address(page).await?;
         page.client.refresh().await?;
-        lesson::shown(page).await?;
+        lesson::until_shown(page).await?;
         ensure!(lesson::step(page).await? == at, "progress is lost");
 
         // An article's figure plays, even at an address without its final slash.
@@ -95,12 +95,12 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
         lesson::open(page, code::HASH).await?;
         code::paste(page, "def hash(key): return key.nosuch").await?;
         code::run_by_keys(page).await?;
-        code::until_said(page, "AttributeError").await?;
+        code::until_status_has(page, "AttributeError").await?;
 
         // So are the test suites.
         lesson::open(page, "#/31-echo").await?;
         while !lesson::is_exercise(page).await? {
-            lesson::go_on(page).await?;
+            lesson::complete_step(page).await?;
         }
         page.click("#code-run").await?;
         page.until("document.getElementById('goal')?.textContent.includes(' passed. ')")
@@ -111,9 +111,9 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
 
 #[tokio::test]
 async fn a_new_version_waits_until_the_reader_accepts_it() -> Result<()> {
-    let site = Copy::new("new-version")?;
-    visit("new-version", kept_visit(&site), async |page| {
-        kept(page).await?;
+    let site = SiteCopy::new("new-version")?;
+    visit("new-version", offline_visit(&site), async |page| {
+        until_stored_offline(page).await?;
         lesson::open_with_figures(page, SHARDING).await?;
         for _ in 0..3 {
             page.click("#press-forward").await?;
@@ -126,7 +126,7 @@ async fn a_new_version_waits_until_the_reader_accepts_it() -> Result<()> {
         set_version(&site.folder().join("sw.js"), "newer")?;
         // A file that has not changed must come from the old copy.
         site.remove_asset("app.js")?;
-        awaited(
+        await_promise(
             page,
             "navigator.serviceWorker.getRegistration().then((found) => found.update())",
         )
@@ -141,7 +141,7 @@ async fn a_new_version_waits_until_the_reader_accepts_it() -> Result<()> {
         page.run("window.old = true;").await?;
         page.click("#take-over").await?;
         page.until("!window.old").await?;
-        lesson::shown(page).await?;
+        lesson::until_shown(page).await?;
         let after = lesson::moment(page).await?;
         ensure!(
             after == before,
@@ -189,7 +189,7 @@ async fn a_part_that_did_not_load_is_asked_for_again() -> Result<()> {
         page.console().await?;
         page.devtools("Network.setBlockedURLs", block(&[])).await?;
         page.click("#retry").await?;
-        lesson::shown(page).await
+        lesson::until_shown(page).await
     })
     .await
 }

@@ -49,7 +49,7 @@ async fn a_still_that_never_arrives_does_not_hold_up_the_lesson() -> Result<()> 
     visit("stalled-still", Visit::default(), async |page| {
         open_without_still(page).await?;
         clock::release_timers(page).await?;
-        lesson::shown(page).await
+        lesson::until_shown(page).await
     })
     .await
 }
@@ -60,7 +60,7 @@ async fn the_lesson_is_drawn_with_nothing_cached() -> Result<()> {
         page.devtools("Network.setCacheDisabled", json!({ "cacheDisabled": true }))
             .await?;
         lesson::open(page, SHARDING).await?;
-        layout::assert_sound(page, ".lesson", false, "opened").await?;
+        layout::assert_layout(page, ".lesson", false, "opened").await?;
         page.assert_accessible().await
     })
     .await

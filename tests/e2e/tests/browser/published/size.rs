@@ -9,7 +9,7 @@ use faultline_e2e::{Broker, Visit, visit};
 
 use crate::browser::support::{course, lesson};
 
-/// Everything until a lesson is live, after gzip.
+/// The most bytes, after gzip, that may be downloaded before a lesson is live.
 const BYTES_MAX: usize = 700_000;
 /// The same for a design brief, which needs the studio's system.
 const BRIEF_BYTES_MAX: usize = 800_000;
@@ -31,7 +31,7 @@ fn dist() -> Result<PathBuf> {
 #[tokio::test]
 async fn every_first_visit_is_within_its_budget() -> Result<()> {
     let dist = dist()?;
-    let mut over = Vec::new();
+    let mut over_budget = Vec::new();
     for address in [String::new()].into_iter().chain(course::all()) {
         visit("first-visit", Visit::default(), async |page| {
             page.open(&address).await?;
@@ -41,7 +41,7 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
                 )
                 .await?;
             } else {
-                lesson::shown(page).await?;
+                lesson::until_shown(page).await?;
                 let has_run = "!document.querySelector('.program .loading, #code-said progress')";
                 page.until(has_run).await?;
             }
@@ -64,15 +64,15 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
             eprintln!("{address:<20} {bytes:>8} bytes in {count} requests");
             let budget = if is_brief { BRIEF_BYTES_MAX } else { BYTES_MAX };
             if bytes > budget || count > REQUESTS_MAX {
-                over.push(address.clone());
+                over_budget.push(address.clone());
             }
             Ok(())
         })
         .await?;
     }
     ensure!(
-        over.is_empty(),
-        "over {BYTES_MAX} bytes ({BRIEF_BYTES_MAX} for a brief) or {REQUESTS_MAX} requests: {over:?}"
+        over_budget.is_empty(),
+        "over {BYTES_MAX} bytes ({BRIEF_BYTES_MAX} for a brief) or {REQUESTS_MAX} requests: {over_budget:?}"
     );
     Ok(())
 }

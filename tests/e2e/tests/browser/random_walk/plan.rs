@@ -24,7 +24,7 @@ const SAMPLE: [&str; 6] = [
 ];
 
 /// An element that a page has once its run is on the stage.
-const STAGED: &str = "#app:not(:has([aria-busy])) #stages";
+const STAGE_READY: &str = "#app:not(:has([aria-busy])) #stages";
 
 /// The other pages: name, address, an element that shows that it is ready, and whether it has a
 /// presenter mode. The node tester is given a module first.
@@ -37,13 +37,13 @@ const TOOLS: [(&str, &str, &str, bool); 15] = [
     ("tools", "#/tools", ".link-card", false),
     ("teach", "#/teach", "#teach-lesson", false),
     ("glossary", "#/glossary", "#main dt", false),
-    ("studio", "#/studio", STAGED, true),
+    ("studio", "#/studio", STAGE_READY, true),
     ("hash", "#/hash", "#hash-sentence", true),
     ("history", "#/history", "#history-example", false),
     (TESTER, "#/test", "#test-choose", false),
     (TESTED_RUN, "#/test", "#test-choose", true),
     ("editor", "#/09-bully?edit", "#edit-heading", false),
-    ("embed", "#/09-bully?embed&text", STAGED, false),
+    ("embed", "#/09-bully?embed&text", STAGE_READY, false),
     ("article", "read/03-balancing/", "figure", false),
 ];
 pub const TESTER: &str = "tester";
@@ -106,13 +106,13 @@ impl Plan {
         Visit {
             size: self.device.size(),
             dark: random.random_bool(0.3),
-            still: random.random_bool(0.3),
+            reduced_motion: random.random_bool(0.3),
             has_tools: random.random_bool(0.7),
             ..Visit::default()
         }
     }
 
-    /// The command that repeats it.
+    /// The shell command that repeats this walk.
     pub fn command(&self) -> String {
         format!(
             "FAULTLINE_SEED={} FAULTLINE_WALK={} FAULTLINE_PRESSES={} \
@@ -130,7 +130,7 @@ pub fn all(seed: u64, presses: usize) -> Vec<Plan> {
     let systems = COURSE.systems().into_iter();
     let playgrounds = systems.filter(|system| !system.takes_design());
     let runs = lessons.chain(playgrounds.map(|system| system.name));
-    let runs = runs.map(|name| (name, format!("#/{name}"), STAGED, true));
+    let runs = runs.map(|name| (name, format!("#/{name}"), STAGE_READY, true));
     let tools =
         TOOLS.map(|(name, address, ready, presents)| (name, address.into(), ready, presents));
     let mut plans = Vec::new();
@@ -159,7 +159,7 @@ pub fn all(seed: u64, presses: usize) -> Vec<Plan> {
 }
 
 /// The walks that the environment asks for: those that it names, all in a full sweep, or a sample.
-pub fn wanted() -> Result<Vec<Plan>> {
+pub fn requested() -> Result<Vec<Plan>> {
     let seed = number("FAULTLINE_SEED")?.unwrap_or(DEFAULT_SEED);
     let presses = number("FAULTLINE_PRESSES")?.unwrap_or(DEFAULT_PRESSES);
     let mut plans = all(seed, presses);

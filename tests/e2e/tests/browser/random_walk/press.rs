@@ -19,28 +19,28 @@ type Point = (f64, f64);
 /// A place on the page that `aim.js` has chosen.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Spot {
+pub struct Target {
     name: String,
     point: Point,
-    /// Where a drag from it ends.
+    /// Where a drag from this target ends.
     end: Point,
-    /// One of its options, if it is a list.
+    /// One of the target's options, if it is a list.
     pub option: Option<String>,
     pub is_field: bool,
 }
 
 pub enum Press {
-    Click(Spot),
-    DoubleClick(Spot),
-    Drag(Spot),
-    /// Chooses the spot's option.
-    Choose(Spot),
+    Click(Target),
+    DoubleClick(Target),
+    Drag(Target),
+    /// Chooses the target's option.
+    Choose(Target),
     /// Replaces a field's text, and confirms it.
-    Type(Spot, &'static str),
+    Type(Target, &'static str),
     /// A key by the name that the browser reports, perhaps after "Shift+" or "Control+".
     Key(String),
-    /// Presses a key after moving the focus to a spot, as enough presses of Tab would.
-    KeyOn(Spot, String),
+    /// Presses a key after moving the focus to a target, as enough presses of Tab would.
+    KeyOn(Target, String),
     Resize(u32, u32),
     /// Goes this many entries forward in the browser's history.
     Traverse(i32),
@@ -54,15 +54,17 @@ impl Press {
     pub async fn perform(&self, page: &Page, device: Device) -> Result<()> {
         let run = async |script: String| page.run(&script).await.map(drop);
         match self {
-            Self::Click(spot) => strokes(page, device, &[&[spot.point]]).await,
-            Self::DoubleClick(spot) => strokes(page, device, &[&[spot.point], &[spot.point]]).await,
-            Self::Drag(Spot { point, end, .. }) => {
+            Self::Click(target) => strokes(page, device, &[&[target.point]]).await,
+            Self::DoubleClick(target) => {
+                strokes(page, device, &[&[target.point], &[target.point]]).await
+            }
+            Self::Drag(Target { point, end, .. }) => {
                 let middle = (point.0.midpoint(end.0), point.1.midpoint(end.1));
                 strokes(page, device, &[&[*point, middle, *end]]).await
             }
-            Self::Choose(spot) => run(format!("walk.choose({});", json!(spot.option))).await,
-            Self::Type(spot, text) => {
-                strokes(page, device, &[&[spot.point]]).await?;
+            Self::Choose(target) => run(format!("walk.choose({});", json!(target.option))).await,
+            Self::Type(target, text) => {
+                strokes(page, device, &[&[target.point]]).await?;
                 chord(page, "Control+a").await?;
                 page.devtools("Input.insertText", json!({ "text": text }))
                     .await?;
@@ -109,8 +111,8 @@ async fn strokes(page: &Page, device: Device, strokes: &[&[Point]]) -> Result<()
 
 async fn chord(page: &Page, name: &str) -> Result<()> {
     let keys = match name.split_once('+') {
-        Some((modifier, key)) if !modifier.is_empty() => vec![code(modifier), code(key)],
-        _ => vec![code(name)],
+        Some((modifier, key)) if !modifier.is_empty() => vec![key_char(modifier), key_char(key)],
+        _ => vec![key_char(name)],
     };
     let downs = keys.iter().map(|&value| KeyAction::Down { value });
     let ups = keys.iter().rev().map(|&value| KeyAction::Up { value });
@@ -120,7 +122,7 @@ async fn chord(page: &Page, name: &str) -> Result<()> {
 }
 
 /// WebDriver's character for a key.
-fn code(name: &str) -> char {
+fn key_char(name: &str) -> char {
     let key = match name {
         "ArrowDown" => Key::Down,
         "ArrowLeft" => Key::Left,
@@ -142,7 +144,7 @@ fn code(name: &str) -> char {
     key.into()
 }
 
-impl fmt::Display for Spot {
+impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         write!(f, "{} at {}, {}", self.name, self.point.0, self.point.1)
     }
@@ -151,15 +153,15 @@ impl fmt::Display for Spot {
 impl fmt::Display for Press {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         match self {
-            Self::Click(spot) => write!(f, "click {spot}"),
-            Self::DoubleClick(spot) => write!(f, "double-click {spot}"),
-            Self::Drag(spot) => write!(f, "drag {spot} to {}, {}", spot.end.0, spot.end.1),
-            Self::Choose(Spot { name, option, .. }) => {
+            Self::Click(target) => write!(f, "click {target}"),
+            Self::DoubleClick(target) => write!(f, "double-click {target}"),
+            Self::Drag(target) => write!(f, "drag {target} to {}, {}", target.end.0, target.end.1),
+            Self::Choose(Target { name, option, .. }) => {
                 write!(f, "choose {} in {name}", json!(option))
             }
-            Self::Type(spot, text) => write!(f, "type {text:?} and Enter into {spot}"),
+            Self::Type(target, text) => write!(f, "type {text:?} and Enter into {target}"),
             Self::Key(name) => write!(f, "press {name:?}"),
-            Self::KeyOn(spot, name) => write!(f, "focus {} and press {name:?}", spot.name),
+            Self::KeyOn(target, name) => write!(f, "focus {} and press {name:?}", target.name),
             Self::Resize(width, height) => write!(f, "resize to {width}×{height}"),
             Self::Traverse(..0) => f.write_str("go back"),
             Self::Traverse(_) => f.write_str("go forward"),

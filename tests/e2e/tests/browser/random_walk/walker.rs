@@ -12,7 +12,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::plan::{Device, Plan, TESTED_RUN, TESTER};
-use super::press::{Press, Spot};
+use super::press::{Press, Target};
 use crate::browser::node_test;
 use crate::browser::support::saved;
 
@@ -49,9 +49,9 @@ const SIZES: [(u32, u32); 7] = [
 /// The page after a press, as `look.js` reports it.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Sight {
+struct PageReport {
     fault: Option<String>,
-    /// The walk has left the page on which it began.
+    /// Whether the walk has left the page on which it began.
     is_away: bool,
     is_presenting: bool,
     /// The history offsets that stay within the site, and the offset that returns to the walk's own
@@ -61,8 +61,8 @@ struct Sight {
 }
 
 /// Prepares a tab for walks.
-pub async fn equip(page: &Page, device: Device) -> Result<()> {
-    saved::catch(page).await?;
+pub async fn prepare_tab(page: &Page, device: Device) -> Result<()> {
+    saved::intercept_downloads(page).await?;
     page.before_load(&SCRIPTS.concat()).await?;
     let touch = json!({ "enabled": device == Device::Phone });
     page.devtools("Emulation.setTouchEmulationEnabled", touch)
@@ -70,8 +70,8 @@ pub async fn equip(page: &Page, device: Device) -> Result<()> {
         .map(drop)
 }
 
-/// Walks in a tab that has been equipped, and lists the presses. An error lists them too, and says
-/// how to repeat them.
+/// Takes a walk in a tab that [`prepare_tab`] has prepared, and lists the presses. An error lists
+/// them too, and says how to repeat them.
 pub async fn walk(page: &Page, plan: &Plan) -> Result<String> {
     let mut walker = Walker {
         page,
@@ -84,8 +84,8 @@ pub async fn walk(page: &Page, plan: &Plan) -> Result<String> {
     for (number, press) in (1..).zip(&walker.presses) {
         write!(list, "\n  {number:3}. {press}")?;
     }
-    if let Err(fault) = outcome {
-        bail!("{fault:#}\n{list}\n  To repeat it: {}", plan.command());
+    if let Err(problem) = outcome {
+        bail!("{problem:#}\n{list}\n  To repeat it: {}", plan.command());
     }
     Ok(list)
 }
@@ -100,18 +100,21 @@ struct Walker<'a> {
 impl Walker<'_> {
     async fn run(&mut self) -> Result<()> {
         self.open().await?;
-        let mut sight = self.check(2).await?;
+        let mut report = self.check(2).await?;
         if self.plan.device == Device::Presenter {
-            sight = self.perform(Press::Key("f".to_owned())).await?;
-            ensure!(sight.is_presenting, "F does not start presenter mode");
+            report = self.perform(Press::Key("f".to_owned())).await?;
+            ensure!(report.is_presenting, "F does not start presenter mode");
         }
         while self.presses.len() < self.plan.presses {
             let mut random = self.plan.random(&self.presses.len().to_string());
-            let press = match self.way_back(&sight).filter(|_| random.random_bool(0.4)) {
+            let press = match self
+                .returning_press(&report)
+                .filter(|_| random.random_bool(0.4))
+            {
                 Some(press) => press,
-                None => self.choose(&sight, &mut random).await?,
+                None => self.choose(&report, &mut random).await?,
             };
-            sight = self.perform(press).await?;
+            report = self.perform(press).await?;
         }
         self.page.assert_clean().await
     }
@@ -128,7 +131,7 @@ impl Walker<'_> {
         page.run("walk.start();").await.map(drop)
     }
 
-    async fn perform(&mut self, press: Press) -> Result<Sight> {
+    async fn perform(&mut self, press: Press) -> Result<PageReport> {
         self.presses.push(press.to_string());
         press.perform(self.page, self.plan.device).await?;
         if let Press::Resize(width, height) = press {
@@ -137,44 +140,47 @@ impl Walker<'_> {
         self.check(press.frames()).await
     }
 
-    async fn check(&self, frames: u32) -> Result<Sight> {
+    async fn check(&self, frames: u32) -> Result<PageReport> {
         let script = format!("return walk.settle({frames});");
-        let sight: Sight = serde_json::from_value(self.page.run(&script).await?)?;
-        if let Some(fault) = sight.fault {
-            bail!(fault);
+        let report: PageReport = serde_json::from_value(self.page.run(&script).await?)?;
+        if let Some(problem) = report.fault {
+            bail!(problem);
         }
-        let complaints = self.page.console().await?.join("\n");
-        ensure!(complaints.is_empty(), "the console says: {complaints}");
-        Ok(sight)
+        let console_errors = self.page.console().await?.join("\n");
+        ensure!(
+            console_errors.is_empty(),
+            "the console says: {console_errors}"
+        );
+        Ok(report)
     }
 
     /// A press that returns to the walk's own page, size or mode, where most presses belong.
-    fn way_back(&self, sight: &Sight) -> Option<Press> {
+    fn returning_press(&self, report: &PageReport) -> Option<Press> {
         let device = self.plan.device;
         let (width, height) = device.size();
-        if sight.is_away {
-            Some(sight.step_home.map_or(Press::Reopen, Press::Traverse))
+        if report.is_away {
+            Some(report.step_home.map_or(Press::Reopen, Press::Traverse))
         } else if self.size != (width, height) {
             Some(Press::Resize(width, height))
         } else {
-            let has_other_mode = sight.is_presenting != (device == Device::Presenter);
+            let has_other_mode = report.is_presenting != (device == Device::Presenter);
             has_other_mode.then(|| Press::Key("f".to_owned()))
         }
     }
 
-    async fn choose(&self, sight: &Sight, random: &mut Pcg32) -> Result<Press> {
+    async fn choose(&self, report: &PageReport, random: &mut Pcg32) -> Result<Press> {
         let salt = random.random::<u32>();
         let text = pick(&TEXTS, random);
-        let aim = async |what: &str| -> Result<Option<Spot>> {
-            let script = format!("return walkAim({what:?}, {salt});");
+        let find_target = async |kind: &str| -> Result<Option<Target>> {
+            let script = format!("return walkAim({kind:?}, {salt});");
             serde_json::from_value(self.page.run(&script).await?).context("a spot")
         };
-        let use_control = |spot: Spot| match spot {
-            Spot {
+        let use_control = |target: Target| match target {
+            Target {
                 option: Some(_), ..
-            } => Press::Choose(spot),
-            Spot { is_field: true, .. } => Press::Type(spot, text),
-            _ => Press::Click(spot),
+            } => Press::Choose(target),
+            Target { is_field: true, .. } => Press::Type(target, text),
+            _ => Press::Click(target),
         };
         let key = if random.random_bool(0.65) {
             HOT_KEYS[random.random_range(..HOT_KEYS.len())].keys[0]
@@ -182,26 +188,28 @@ impl Walker<'_> {
             pick(&FOCUS_KEYS, random)
         };
         let focused_key = pick(&[key, pick(&REARRANGING_KEYS, random)], random);
-        let key_on = |spot| Press::KeyOn(spot, focused_key.to_owned());
+        let key_on = |target| Press::KeyOn(target, focused_key.to_owned());
         let press = match random.random_range(0..100) {
             0..20 => Some(Press::Key(key.to_owned())),
-            20..29 => aim("target").await?.map(key_on),
-            29..34 => aim("control").await?.map(key_on),
-            34..42 => aim("target").await?.map(Press::Click),
-            42..44 => aim("surface").await?.map(Press::Click),
-            44..48 => aim("surface").await?.map(Press::Drag),
-            48..52 => aim("handle").await?.map(Press::Drag),
-            52..54 => aim("control").await?.map(Press::DoubleClick),
+            20..29 => find_target("target").await?.map(key_on),
+            29..34 => find_target("control").await?.map(key_on),
+            34..42 => find_target("target").await?.map(Press::Click),
+            42..44 => find_target("surface").await?.map(Press::Click),
+            44..48 => find_target("surface").await?.map(Press::Drag),
+            48..52 => find_target("handle").await?.map(Press::Drag),
+            52..54 => find_target("control").await?.map(Press::DoubleClick),
             54..58 => Some(pick(&SIZES, random))
                 .filter(|size| *size != self.size)
                 .map(|(width, height)| Press::Resize(width, height)),
-            58..60 => sight.steps.choose(random).copied().map(Press::Traverse),
+            58..60 => report.steps.choose(random).copied().map(Press::Traverse),
             60..62 => Some(Press::Wait),
             _ => None,
         };
         Ok(match press {
             Some(press) => press,
-            None => (aim("control").await?).map_or(Press::Key("Escape".to_owned()), use_control),
+            None => {
+                (find_target("control").await?).map_or(Press::Key("Escape".to_owned()), use_control)
+            }
         })
     }
 }

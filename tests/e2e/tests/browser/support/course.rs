@@ -43,13 +43,13 @@ pub fn changed_and(slugs: &[&str]) -> Vec<String> {
     changed_or(|lesson| slugs.contains(&&*lesson.slug))
 }
 
-fn changed_or(mut is_wanted: impl FnMut(&'static Lesson) -> bool) -> Vec<String> {
+fn changed_or(mut is_selected: impl FnMut(&'static Lesson) -> bool) -> Vec<String> {
     if env::var_os("FAULTLINE_SWEEP").is_some() {
         return all();
     }
     let changed = changed_files();
     let lessons = COURSE.lessons.iter().filter(|lesson| {
-        is_wanted(lesson) || changed.contains(&format!("lessons/{}/", lesson.slug))
+        is_selected(lesson) || changed.contains(&format!("lessons/{}/", lesson.slug))
     });
     lessons.map(address).collect()
 }

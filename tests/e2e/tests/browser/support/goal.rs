@@ -1,23 +1,23 @@
-//! Playing a goal.
+//! Helpers that open a goal, make moves in it and read its verdict.
 
 use anyhow::{Result, bail};
 use faultline_e2e::Page;
 
 use super::{lesson, stage};
 
-/// More stops than any goal has.
+/// The most times that [`finish`] presses the main button. No goal pauses this often.
 const STOPS_MAX: usize = 40;
 
 pub async fn open(page: &Page, address: &str) -> Result<()> {
     lesson::follow(page, address).await?;
-    ready(page).await
+    until_ready(page).await
 }
 
 /// Waits until the run has paused for the learner's move.
-pub async fn ready(page: &Page) -> Result<()> {
+pub async fn until_ready(page: &Page) -> Result<()> {
     page.updated().await?;
     page.wait_for("#goal-card:not([aria-busy])").await?;
-    lesson::rest(page).await
+    lesson::until_paused(page).await
 }
 
 /// Clicks a node or a message, and then a move in its menu.
@@ -25,13 +25,13 @@ pub async fn make_move(page: &Page, target: &str, command: &str) -> Result<()> {
     stage::click(page, target).await?;
     page.click(&format!("#popover [data-move='{command}']"))
         .await?;
-    ready(page).await
+    until_ready(page).await
 }
 
-/// Presses the black button until the attempt is over, and returns its verdict.
+/// Presses the main button until the attempt is over, and returns its verdict.
 pub async fn finish(page: &Page) -> Result<String> {
     for _ in 0..STOPS_MAX {
-        ready(page).await?;
+        until_ready(page).await?;
         if let Ok(verdict) = lesson::content(page, "#verdict").await {
             page.wait_for("#go[aria-disabled=false]").await?;
             return Ok(verdict);

@@ -13,10 +13,10 @@ const SCRIPT: &str = include_str!("focus.js");
 /// The focused element.
 #[derive(Debug)]
 pub struct Focus {
-    /// Its kind and label; empty when nothing has the focus.
+    /// The element's kind and label; empty when nothing has the focus.
     pub name: String,
     /// The reasons why a reader cannot see the focus.
-    pub faults: Vec<String>,
+    pub problems: Vec<String>,
 }
 
 /// Presses keys, one after the other.
@@ -38,7 +38,7 @@ pub async fn skip_to_the_answer(page: &Page) -> Result<()> {
 
 /// Presses a key after a pause. Presenter mode ignores one that follows another, or a new question,
 /// too closely.
-pub async fn press_deliberately(page: &Page, key: impl Into<char>) -> Result<()> {
+pub async fn press_after_pause(page: &Page, key: impl Into<char>) -> Result<()> {
     clock::after_timers(page, 1_000).await?;
     press(page, [key.into()]).await
 }
@@ -56,47 +56,48 @@ async fn focus_at(page: &Page, selector: &str) -> Result<(Focus, bool)> {
     let name = found["name"].as_str().context("the focus has no name")?;
     let focus = Focus {
         name: name.to_owned(),
-        faults: serde_json::from_value(found["faults"].clone())?,
+        problems: serde_json::from_value(found["faults"].clone())?,
     };
     Ok((focus, found["on"] == true))
 }
 
 /// Whether the focus is on the element that a selector names.
-pub async fn is_on(page: &Page, selector: &str) -> Result<bool> {
+pub async fn has_focus(page: &Page, selector: &str) -> Result<bool> {
     let script = format!("return document.activeElement?.matches({selector:?}) ?? false;");
     Ok(page.run(&script).await? == true)
 }
 
 /// How often a hidden focus is checked again. Each round waits for the page's own timers and
-/// frames, so a slow machine gets as many of them as a fast one.
+/// frames, so a slow machine gets as many rounds as a fast one.
 const SCROLL_ROUNDS: usize = 20;
 
-/// Presses Tab until the focus is on an element; it must be seen at every stop.
+/// Presses Tab until the focus is on an element, and checks that the focus is visible at every
+/// stop.
 pub async fn tab_to(page: &Page, selector: &str) -> Result<()> {
-    let mut passed = Vec::new();
-    let mut there = is_on(page, selector).await?;
-    while !there {
+    let mut visited = Vec::new();
+    let mut has_arrived = has_focus(page, selector).await?;
+    while !has_arrived {
         press(page, [Key::Tab.into()]).await?;
         let mut focus;
-        (focus, there) = focus_at(page, selector).await?;
+        (focus, has_arrived) = focus_at(page, selector).await?;
         // The page may still be scrolling there.
         for _ in 0..SCROLL_ROUNDS {
-            if focus.faults.is_empty() {
+            if focus.problems.is_empty() {
                 break;
             }
             clock::after_timers(page, 50).await?;
-            lesson::frames(page).await?;
+            lesson::until_painted(page).await?;
             focus = self::focus(page).await?;
         }
         ensure!(
-            focus.faults.is_empty(),
+            focus.problems.is_empty(),
             "{} has the focus, but: {}",
             focus.name,
-            focus.faults.join(", ")
+            focus.problems.join(", ")
         );
-        passed.push(focus.name);
-        if passed.len() > 150 {
-            bail!("Tab never reaches {selector}; it goes to {passed:#?}");
+        visited.push(focus.name);
+        if visited.len() > 150 {
+            bail!("Tab never reaches {selector}; it goes to {visited:#?}");
         }
     }
     Ok(())

@@ -16,7 +16,7 @@ pub const STAGE: &str = "#stages:not([data-shown=result], [data-shown=sweep]) #m
 /// A moment of a run, as the page shows it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Moment {
-    /// As the clock shows it.
+    /// The time, as the clock shows it.
     pub time: String,
     /// The run's fingerprint.
     pub fingerprint: String,
@@ -25,66 +25,70 @@ pub struct Moment {
 }
 
 /// Opens an address that leads to a lesson, and waits until it is there.
-pub async fn open(page: &Page, part: &str) -> Result<()> {
-    page.open(part).await?;
-    shown(page).await
+pub async fn open(page: &Page, address: &str) -> Result<()> {
+    page.open(address).await?;
+    until_shown(page).await
 }
 
 /// Follows a link from the open lesson to another run, which is quicker than loading the page.
-pub async fn follow(page: &Page, part: &str) -> Result<()> {
+pub async fn follow(page: &Page, address: &str) -> Result<()> {
     if page
         .run("return Boolean(document.getElementById('stage'));")
         .await?
         == false
     {
-        return open(page, part).await;
+        return open(page, address).await;
     }
-    leave(page, page.run(&format!("location.hash = {part:?};"))).await
+    navigate_by(page, page.run(&format!("location.hash = {address:?};"))).await
 }
 
 /// Like [`follow`], but the address may be the one that is open, to which a link would do nothing.
-pub async fn reopen(page: &Page, part: &str) -> Result<()> {
-    leave(page, page.run(&reopening(part))).await
+pub async fn reopen(page: &Page, address: &str) -> Result<()> {
+    navigate_by(page, page.run(&reopen_script(address))).await
 }
 
 /// [Reopens](reopen) an address with the browser's storage cleared.
-pub async fn afresh(page: &Page, part: &str) -> Result<()> {
+pub async fn reopen_with_empty_storage(page: &Page, address: &str) -> Result<()> {
     // Clear the storage in the same task as the navigation, or the old lesson might save something
     // more.
-    let forget = "localStorage.clear(); sessionStorage.clear();
+    let clear_storage = "localStorage.clear(); sessionStorage.clear();
         dispatchEvent(new StorageEvent('storage'));";
-    leave(page, page.run(&format!("{forget} {}", reopening(part)))).await
+    navigate_by(
+        page,
+        page.run(&format!("{clear_storage} {}", reopen_script(address))),
+    )
+    .await
 }
 
-fn reopening(part: &str) -> String {
+fn reopen_script(address: &str) -> String {
     format!(
         "const before = location.href;
-        location.hash = {part:?};
+        location.hash = {address:?};
         if (location.href === before) dispatchEvent(new HashChangeEvent('hashchange'));"
     )
 }
 
 /// Does something that replaces the open lesson, and waits until the new one is there.
-pub async fn leave<T>(page: &Page, action: impl Future<Output = Result<T>>) -> Result<()> {
+pub async fn navigate_by<T>(page: &Page, action: impl Future<Output = Result<T>>) -> Result<()> {
     page.run("window.oldStage = document.getElementById('stage');")
         .await?;
     action.await?;
     page.until("!window.oldStage?.isConnected").await?;
-    shown(page).await
+    until_shown(page).await
 }
 
-/// Opens a lesson for a reader who has the figures always open.
-pub async fn open_with_figures(page: &Page, part: &str) -> Result<()> {
+/// Opens a lesson with the panel of metrics already open.
+pub async fn open_with_figures(page: &Page, address: &str) -> Result<()> {
     // A blank page has no storage.
-    let keep = "try { localStorage.setItem('faultline.door', 'figures'); } catch {}";
-    page.before_load(keep).await?;
-    open(page, part).await?;
+    let open_figures = "try { localStorage.setItem('faultline.door', 'figures'); } catch {}";
+    page.before_load(open_figures).await?;
+    open(page, address).await?;
     page.wait_for("[data-fingerprint='run']").await?;
     Ok(())
 }
 
 /// Waits until a lesson is there, with pictures on its stage and all that it loads.
-pub async fn shown(page: &Page) -> Result<()> {
+pub async fn until_shown(page: &Page) -> Result<()> {
     page.wait_for(STAGE).await?;
     page.wait_for("#app:not(:has([aria-busy]))").await?;
     // Skips the lead-in, which for a lesson with a program begins once that has run.
@@ -99,7 +103,10 @@ pub async fn shown(page: &Page) -> Result<()> {
     })()";
     page.until(skip).await?;
     eventually(async || {
-        ensure!(pixels::painted(page, STAGE).await?, "the stage stays blank");
+        ensure!(
+            pixels::is_painted(page, STAGE).await?,
+            "the stage stays blank"
+        );
         Ok(())
     })
     .await
@@ -131,7 +138,7 @@ pub async fn label(page: &Page, selector: &str) -> Result<String> {
     Ok(label.to_owned())
 }
 
-/// Which step the reader is at, from 1, and how many there are with the optional ones.
+/// The current step, counted from 1, and the number of steps including the optional ones.
 pub async fn step(page: &Page) -> Result<(usize, usize)> {
     let script = "const dots = document.querySelector('.dots');
         return [dots.getAttribute('aria-label').match(/\\d+/)[0], dots.dataset.steps].map(Number);";
@@ -149,7 +156,7 @@ pub async fn is_exercise(page: &Page) -> Result<bool> {
 /// Completes the current step: gives its first answer or presses its button, and skips the playback
 /// that follows. An exercise is skipped as a presenter would, with its solution and without its
 /// tests. At the end of the main part, this skips the closing questions and goes deeper.
-pub async fn go_on(page: &Page) -> Result<()> {
+pub async fn complete_step(page: &Page) -> Result<()> {
     // The browser would refuse or delay full screen, which the presenter does not need here.
     const PRESENT: &str = "document.documentElement.requestFullscreen = async () => {};
         document.dispatchEvent(new KeyboardEvent('keydown', { key: 'f' }));
@@ -160,13 +167,14 @@ pub async fn go_on(page: &Page) -> Result<()> {
     if content(page, ".answer, #go").await? == "Back to the lesson" {
         page.click("#go").await?;
     }
-    let solves = is_exercise(page).await?;
-    let presents = solves && page.run("return !document.querySelector('.room');").await? == true;
-    if presents {
+    let at_exercise = is_exercise(page).await?;
+    let needs_presenter_mode =
+        at_exercise && page.run("return !document.querySelector('.room');").await? == true;
+    if needs_presenter_mode {
         page.run(PRESENT).await?;
         page.wait_for("#offer").await?;
     }
-    let button = if solves {
+    let button = if at_exercise {
         "#offer"
     } else {
         "#goal-skip, .answer, #go"
@@ -182,7 +190,7 @@ pub async fn go_on(page: &Page) -> Result<()> {
         }})()"
     );
     (page.until(&has_moved).await).with_context(|| format!("{before} leads nowhere"))?;
-    if presents {
+    if needs_presenter_mode {
         page.run(PRESENT).await?;
         page.wait_for("#main:not(.room)").await?;
     }
@@ -196,13 +204,13 @@ pub async fn metric(page: &Page, pane: &str, name: &str) -> Result<String> {
 }
 
 /// Fails unless the metrics of a pane come to be these.
-pub async fn expect(page: &Page, pane: &str, metrics: &[(&str, &str)]) -> Result<()> {
+pub async fn expect_metrics(page: &Page, pane: &str, metrics: &[(&str, &str)]) -> Result<()> {
     eventually(async || {
-        for (name, wanted) in metrics {
+        for (name, expected) in metrics {
             let found = metric(page, pane, name).await?;
             ensure!(
-                found == *wanted,
-                "{name} of {pane} should be {wanted}, but is {found}"
+                found == *expected,
+                "{name} of {pane} should be {expected}, but is {found}"
             );
         }
         Ok(())
@@ -211,7 +219,7 @@ pub async fn expect(page: &Page, pane: &str, metrics: &[(&str, &str)]) -> Result
 }
 
 /// The commands on the timeline, with times left out.
-pub async fn done(page: &Page) -> Result<String> {
+pub async fn timeline_commands(page: &Page) -> Result<String> {
     let script = "return [...document.querySelectorAll('.mark')]
         .map((mark) => mark.getAttribute('aria-label').split(' at ')[0]).join('; ');";
     let found = page.run(script).await?;
@@ -219,12 +227,12 @@ pub async fn done(page: &Page) -> Result<String> {
 }
 
 /// Waits until the commands on the timeline are these.
-pub async fn comes_to(page: &Page, wanted: &str) -> Result<()> {
+pub async fn until_commands_are(page: &Page, expected: &str) -> Result<()> {
     eventually(async || {
-        let found = done(page).await?;
+        let found = timeline_commands(page).await?;
         ensure!(
-            found == wanted,
-            "the timeline should have {wanted:?}, but has {found:?}"
+            found == expected,
+            "the timeline should have {expected:?}, but has {found:?}"
         );
         Ok(())
     })
@@ -251,8 +259,8 @@ pub async fn moment(page: &Page) -> Result<Moment> {
     })
 }
 
-/// Whether time runs.
-pub async fn plays(page: &Page) -> Result<bool> {
+/// Whether the run is playing.
+pub async fn is_playing(page: &Page) -> Result<bool> {
     let script = "return document.getElementById('press-play').getAttribute('aria-label');";
     Ok(page.run(script).await? == "Pause")
 }
@@ -264,11 +272,11 @@ pub async fn until_changed(page: &Page, selector: &str, old: &str) -> Result<()>
 }
 
 /// Waits until playback stops and the page has been painted.
-pub async fn rest(page: &Page) -> Result<()> {
+pub async fn until_paused(page: &Page) -> Result<()> {
     let button = "document.getElementById('press-play')";
-    let rests = format!("{button}.getAttribute('aria-label') !== 'Pause'");
-    page.until(&rests).await.context("time still runs")?;
-    frames(page).await
+    let is_paused = format!("{button}.getAttribute('aria-label') !== 'Pause'");
+    page.until(&is_paused).await.context("time still runs")?;
+    until_painted(page).await
 }
 
 /// Presses End, and waits until the run is there, which takes a long run several frames.
@@ -276,7 +284,7 @@ pub async fn seek_to_end(page: &Page) -> Result<()> {
     press(page, [Key::End.into()]).await?;
     page.until("document.getElementById('scrub').style.getPropertyValue('--filled') === '100.00%'")
         .await?;
-    frames(page).await
+    until_painted(page).await
 }
 
 /// Moves the cursor, as the slider does, and waits until the run is there.
@@ -289,19 +297,19 @@ pub async fn seek(page: &Page, millis: u32) -> Result<()> {
     ))
     .await?;
     // The slider's value was just set, but its fill follows the run.
-    let is_there = format!(
+    let has_arrived = format!(
         "(() => {{
             const {{ max, style }} = document.getElementById('scrub');
             const filled = parseFloat(style.getPropertyValue('--filled')) / 100;
             return Math.abs(filled * max - Math.min({millis}, max)) <= 1 + max / 10_000;
         }})()"
     );
-    page.until(&is_there).await?;
-    rest(page).await
+    page.until(&has_arrived).await?;
+    until_paused(page).await
 }
 
 /// Waits until the page has drawn what was done so far.
-pub async fn frames(page: &Page) -> Result<()> {
+pub async fn until_painted(page: &Page) -> Result<()> {
     page.updated().await?;
     let script =
         "requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(arguments[0])));";
@@ -311,9 +319,9 @@ pub async fn frames(page: &Page) -> Result<()> {
 
 /// The address, once it has been updated to the current run.
 pub async fn address(page: &Page) -> Result<String> {
-    frames(page).await?;
+    until_painted(page).await?;
     // During playback the address is current for less than a frame, which polling would miss.
-    let written = "const [done] = arguments, root = document.documentElement;
+    let wait_script = "const [done] = arguments, root = document.documentElement;
         const look = (changes) => {
             const wasCleared = changes.some((change) => change.oldValue === null);
             if (wasCleared || !root.hasAttribute('data-address-stale')) done();
@@ -321,11 +329,11 @@ pub async fn address(page: &Page) -> Result<String> {
         new MutationObserver(look)
             .observe(root, { attributeFilter: ['data-address-stale'], attributeOldValue: true });
         look([]);";
-    page.client.execute_async(written, Vec::new()).await?;
+    page.client.execute_async(wait_script, Vec::new()).await?;
     Ok(page.client.current_url().await?.into())
 }
 
-/// Gives a parameter's field another number; *Settings* is open.
+/// Sets a parameter's field to a value. *Settings* must be open.
 pub async fn set(page: &Page, parameter: &str, value: &str) -> Result<()> {
     let field = format!("[data-param='{parameter}'] input");
     page.wait_for(&field).await?;
@@ -339,7 +347,7 @@ pub async fn set(page: &Page, parameter: &str, value: &str) -> Result<()> {
     Ok(())
 }
 
-/// Opens the tools on one of their tabs, or on a part of *Inspect*. After a link, [`leave`] must
+/// Opens the tools on one of their tabs, or on a part of *Inspect*. After a link, [`navigate_by`] must
 /// come first, or this may open them on the page that is about to go.
 pub async fn open_panel(page: &Page, id: &str) -> Result<()> {
     press_tab(page, id).await?;
@@ -362,7 +370,7 @@ pub async fn press_tab(page: &Page, id: &str) -> Result<()> {
     Ok(())
 }
 
-/// Brings up the form of the command whose usage begins so; *Faults* is open.
+/// Opens the form of the command whose usage begins with `usage`. *Faults* must be open.
 pub async fn choose_command(page: &Page, usage: &str) -> Result<()> {
     let option = page
         .wait_for(&format!("#command [value^='{usage}']"))

@@ -8,8 +8,8 @@ use super::lesson;
 /// Functions of JavaScript over canvases: `painted(canvas)`, `hash(canvas)`.
 pub const SCRIPT: &str = include_str!("pixels.js");
 
-/// Whether every canvas that a selector finds has a picture on it, and there is one.
-pub async fn painted(page: &Page, selector: &str) -> Result<bool> {
+/// Whether a selector finds at least one canvas, and every one that it finds has a picture on it.
+pub async fn is_painted(page: &Page, selector: &str) -> Result<bool> {
     let script = format!(
         "{SCRIPT} const all = [...document.querySelectorAll('{selector}')];
         return all.length > 0 && all.every(painted);"
@@ -17,10 +17,10 @@ pub async fn painted(page: &Page, selector: &str) -> Result<bool> {
     Ok(page.run(&script).await? == true)
 }
 
-/// A hash of each picture that a selector finds, after what is about to be painted.
+/// A hash of each canvas that a selector finds, taken once pending frames have been painted.
 pub async fn hashes(page: &Page, selector: &str) -> Result<Vec<String>> {
     // A canvas that was resized in one frame is painted late in the next.
-    lesson::frames(page).await?;
+    lesson::until_painted(page).await?;
     let script = format!("{SCRIPT} return [...document.querySelectorAll('{selector}')].map(hash);");
     serde_json::from_value(page.run(&script).await?).context("hashes of canvases")
 }

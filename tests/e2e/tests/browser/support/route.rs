@@ -20,7 +20,7 @@ pub async fn go(page: &Page, fragment: &str) -> Result<()> {
 
 /// Goes to a lesson from any page, and waits until it is there.
 pub async fn to_lesson(page: &Page, fragment: &str) -> Result<()> {
-    lesson::leave(page, go(page, fragment)).await
+    lesson::navigate_by(page, go(page, fragment)).await
 }
 
 /// Goes to the home page.

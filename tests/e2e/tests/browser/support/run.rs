@@ -1,4 +1,4 @@
-//! A run worth sharing, and its link.
+//! Helpers that make a run with some changes, and copy its share link.
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::Page;
@@ -10,7 +10,7 @@ use super::lesson::{self, SHARDING};
 /// Makes a run with a parameter, commands and a cursor between two events. The figures are open.
 pub async fn make_a_run(page: &Page) -> Result<()> {
     lesson::open_with_figures(page, &format!("{SHARDING}?step=modulo-cost")).await?;
-    lesson::go_on(page).await?;
+    lesson::complete_step(page).await?;
     lesson::open_panel(page, "#panel-settings").await?;
     lesson::set(page, "virtual_nodes", "200").await?;
     // The stage switches to the changed run. Switch back, because a link opens on the step's own
@@ -26,7 +26,7 @@ pub async fn make_a_run(page: &Page) -> Result<()> {
 }
 
 /// The link as the share dialog copies it.
-pub async fn shared(page: &Page) -> Result<String> {
+pub async fn copy_share_link(page: &Page) -> Result<String> {
     let allowed = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
     page.devtools("Browser.grantPermissions", allowed).await?;
     page.run("document.activeElement.blur()").await?;

@@ -3,8 +3,8 @@
 use anyhow::{Context as _, Result};
 use faultline_e2e::Page;
 
-/// Keeps what is to be saved, by its name.
-const CATCH: &str = "
+/// A script that records each download, with its name, in `window.saved` instead of saving it.
+const INTERCEPT_SCRIPT: &str = "
     window.saved = [];
     const blobs = new Map();
     const make = URL.createObjectURL;
@@ -18,16 +18,16 @@ const CATCH: &str = "
     };";
 
 /// Catches files from the next load of the page on.
-pub async fn catch(page: &Page) -> Result<()> {
-    page.before_load(CATCH).await
+pub async fn intercept_downloads(page: &Page) -> Result<()> {
+    page.before_load(INTERCEPT_SCRIPT).await
 }
 
 /// Presses a button, and gives the name and the text of the file that comes.
-pub async fn by(page: &Page, button: &str) -> Result<(String, String)> {
+pub async fn download_by_clicking(page: &Page, button: &str) -> Result<(String, String)> {
     let before = page.run("return window.saved.length;").await?;
     page.click(button).await?;
-    let has_come = format!("window.saved.length > {before}");
-    (page.until(&has_come).await).with_context(|| format!("{button} saves nothing"))?;
+    let has_downloaded = format!("window.saved.length > {before}");
+    (page.until(&has_downloaded).await).with_context(|| format!("{button} saves nothing"))?;
     let script = "const done = arguments[0]; const [name, blob] = window.saved.at(-1);
         blob.text().then((text) => done([name, text]), done);";
     let found = page.client.execute_async(script, Vec::new()).await?;

@@ -7,9 +7,9 @@ use anyhow::{Context as _, Result};
 use faultline_e2e::Visit;
 
 /// A copy in a folder of its own.
-pub struct Copy(PathBuf);
+pub struct SiteCopy(PathBuf);
 
-impl Copy {
+impl SiteCopy {
     /// Copies the finished site.
     pub fn new(name: &str) -> Result<Self> {
         let copy = Self(Path::new(env!("CARGO_TARGET_TMPDIR")).join(name));
@@ -24,7 +24,7 @@ impl Copy {
         &self.0
     }
 
-    /// A visit to it.
+    /// A visit that serves this copy.
     pub fn visit(&self) -> Visit {
         Visit {
             folder: Some(self.0.clone()),
@@ -44,7 +44,7 @@ impl Copy {
         )?)
     }
 
-    /// From now on the server does not have this file or folder; the empty name is all of it.
+    /// Removes a file or folder from the copy. An empty name removes the whole copy.
     pub fn remove(&self, name: &str) -> Result<()> {
         let path = self.0.join(name);
         let removed = if path.is_dir() {

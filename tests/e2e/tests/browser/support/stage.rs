@@ -1,4 +1,4 @@
-//! The mechanism view, as a pointer handles it.
+//! Helpers that click and drag on the mechanism, the stage's picture of the cluster at work.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use faultline_e2e::fantoccini::actions::{
 /// The pane whose mechanism is shown.
 pub const MECHANISM: &str = "#mechanism .pane:not([hidden])";
 
-/// The selector of a node, a message or a button on it.
+/// The selector of a node, a message or a button in the mechanism.
 pub fn target(id: &str) -> String {
     format!("{MECHANISM} .target[data-target='{id}']")
 }

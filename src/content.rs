@@ -234,13 +234,15 @@ async fn load_protocol(name: &str) -> Result<&'static SystemInfo, Unloaded> {
 /// Loads a lesson and its system if necessary, and opens the run in the address or else the
 /// lesson's own. Returns the whole lesson, whereas [`LessonEntry::find`] returns it without prose.
 /// Also returns the order of its options, and those runs in the address that were saved with a
-/// fingerprint or before fingerprints existed.
+/// fingerprint or before fingerprints existed. `is_converted` says that the address was made from a
+/// file that predates fingerprints, which the address itself does not show.
 ///
 /// # Errors
 /// The run is invalid, or something did not load.
 pub async fn open(
     lesson: LessonEntry,
     address: &Address,
+    is_converted: bool,
 ) -> Result<(Whole, Session, Vec<SavedRun>), OpenError> {
     let ((lesson, extras), system, reader) = load(lesson, address).await?;
     let contents = reader
@@ -268,7 +270,7 @@ pub async fn open(
     warm_up::parameters(system, &run).await;
     let mut session = Session::open_among(&[system], &only, run)?;
     warm_up::settle(&mut session).await;
-    expected.extend(expectation(&session, fingerprint, is_older));
+    expected.extend(expectation(&session, fingerprint, is_older || is_converted));
     Ok(((lesson, extras), session, expected))
 }
 
@@ -338,6 +340,7 @@ pub type Whole = (LessonRef, Extras);
 /// Loads a lesson's prose, unless that has been done.
 pub(crate) async fn whole(entry: &Lesson) -> Result<Whole, Unloaded> {
     thread_local! {
+        /// A cache of the lessons that have been downloaded.
         static WHOLE: RefCell<Vec<Whole>> = const { RefCell::new(Vec::new()) };
     }
     let is_wanted = |(lesson, _): &&Whole| lesson.0.slug == entry.slug;

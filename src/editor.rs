@@ -17,8 +17,6 @@ mod source;
 mod story_folder;
 mod top;
 
-use std::cell::RefCell;
-
 use faultline_curriculum::Lesson;
 use faultline_edits::Capture;
 use faultline_sharing::{Address, Story};
@@ -26,17 +24,18 @@ use futures_util::future::join;
 use web_sys::File;
 use yew::prelude::*;
 
+use crate::app::handover::Handover;
 use crate::app::part::{Lazy, Part};
 use crate::app::storage::Local;
 use crate::app::{Site, dom};
 use crate::content::{Unloaded, load_style};
 use crate::lazy::lazy;
-use crate::lesson_page::remote;
+use crate::lesson_page::remote::StateReader;
 
 /// The editor's entry points.
 pub struct Entries {
     screen: fn(Site, Address) -> Html,
-    open_files: fn(Vec<File>, Callback<String>),
+    open_files: fn(Vec<File>, &'static Handover, Callback<String>),
 }
 
 lazy! { editor:
@@ -59,7 +58,7 @@ impl Lazy for Entries {
 }
 
 /// The editor's initial content, which does not fit in its address.
-enum Request {
+pub enum Request {
     /// Open the latest copy, and add this captured moment as a new step.
     Moment(Box<Capture>),
     NewCopy,
@@ -72,17 +71,13 @@ enum Request {
     Folder(Box<(Story, Lesson)>),
 }
 
-thread_local! {
-    static REQUEST: RefCell<Option<Request>> = const { RefCell::new(None) };
-}
-
 /// The editor's address for a lesson or a playground.
 pub fn address_of(slug: &str) -> String {
     format!("#/{slug}?edit")
 }
 
-fn go_with(address: &str, request: Request) {
-    REQUEST.set(Some(request));
+fn go_with(handover: &Handover, address: &str, request: Request) {
+    handover.editor_request.set(Some(request));
     dom::go(address);
 }
 
@@ -102,16 +97,16 @@ pub fn edited_lessons() -> Vec<String> {
 }
 
 /// Opens the editor with what is on the stage as a new step.
-pub fn add_moment() {
-    if let Some((address, capture)) = remote::read(|state| (address_for(state), state.capture())) {
-        go_with(&address, Request::Moment(Box::new(capture)));
+pub fn add_moment(lesson: &StateReader, handover: &Handover) {
+    if let Some((address, capture)) = lesson.read(|state| (address_for(state), state.capture())) {
+        go_with(handover, &address, Request::Moment(Box::new(capture)));
     }
 }
 
 /// Opens a file of edits or a story's zip file in the editor, or says why not.
-pub async fn open_file(file: File, refuse: Callback<String>) {
+pub async fn open_file(file: File, handover: &'static Handover, refuse: Callback<String>) {
     match Entries::load().await {
-        Ok(entries) => (entries.open_files)(vec![file], refuse),
+        Ok(entries) => (entries.open_files)(vec![file], handover, refuse),
         Err(Unloaded) => refuse.emit("The editor did not load. Check your connection.".to_owned()),
     }
 }

@@ -38,10 +38,10 @@ pub fn start() {
             app::dom::say_progress("The lessons did not load. Reload the page to try again.");
             return;
         }
-        app::prepare().await;
+        let props = app::prepare().await;
         let renderer = match app::dom::document().get_element_by_id("app") {
-            Some(root) => yew::Renderer::<app::App>::with_root(root),
-            None => yew::Renderer::<app::App>::new(),
+            Some(root) => yew::Renderer::<app::App>::with_root_and_props(root, props),
+            None => yew::Renderer::<app::App>::with_props(props),
         };
         app::splash::keep_during(|| drop(renderer.render()));
     });

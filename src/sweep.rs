@@ -8,44 +8,61 @@ mod what_if;
 pub mod worker;
 
 use std::cell::RefCell;
+use std::rc::Rc;
 
 use futures_util::future::join;
 use yew::prelude::*;
 
+use crate::app::handover::Handover;
 use crate::app::part::Lazy;
 use crate::content::{Unloaded, load_style};
 use crate::lazy::lazy;
 use crate::workspace::intent::Workspace;
 
-thread_local! {
-    /// Draws the chart that is on the stage. It is a closure so that the drawing code stays in the
-    /// lazily loaded module that sets it.
-    static STAGED: RefCell<Option<Box<dyn Fn() -> String>>> = const { RefCell::new(None) };
+/// Draws a chart in SVG. It is a closure so that the drawing code stays in the lazily loaded module
+/// that creates it.
+type DrawChart = Box<dyn Fn() -> String>;
+
+/// The sweep's chart that is on the stage, if any. The lesson's page owns this, the chart's
+/// component fills it in, and *Share* and the speaker view read it.
+#[derive(Clone, Default)]
+pub struct StagedChart(Rc<RefCell<Option<DrawChart>>>);
+
+impl StagedChart {
+    fn set(&self, draw: Option<DrawChart>) {
+        *self.0.borrow_mut() = draw;
+    }
+
+    /// Whether a chart is on the stage.
+    pub fn is_present(&self) -> bool {
+        self.0.borrow().is_some()
+    }
+
+    /// The chart in SVG.
+    pub fn svg(&self) -> Option<String> {
+        self.0.borrow().as_ref().map(|draw| draw())
+    }
+
+    /// The chart in HTML, for the speaker view; empty until it has loaded.
+    pub fn html(&self) -> String {
+        self.svg()
+            .map(|svg| format!("<figure class=drawing>{svg}</figure>"))
+            .unwrap_or_default()
+    }
 }
 
-/// Whether a chart is on the stage.
-pub fn is_staged() -> bool {
-    STAGED.with_borrow(Option::is_some)
-}
-
-/// That chart in SVG.
-pub fn staged_svg() -> Option<String> {
-    STAGED.with_borrow(|draw| draw.as_ref().map(|draw| draw()))
-}
-
-/// That chart in HTML, for the speaker view; empty until it has loaded.
-pub fn staged_chart() -> String {
-    staged_svg()
-        .map(|svg| format!("<figure class=drawing>{svg}</figure>"))
-        .unwrap_or_default()
+impl PartialEq for StagedChart {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
 }
 
 /// The entry points.
 pub struct Sweeps {
     /// The chart of the current step, with a callback that opens *Plot a sweep*, if that is offered.
-    pub step: fn(&Workspace, Option<Callback<()>>) -> Html,
+    pub step: fn(&Workspace, &'static Handover, StagedChart, Option<Callback<()>>) -> Html,
     /// The contents of *Plot a sweep*, and whether it starts from the current step's chart.
-    pub what_if: fn(&Workspace, bool) -> Html,
+    pub what_if: fn(&Workspace, &'static Handover, bool) -> Html,
 }
 
 lazy! { sweeps:
@@ -63,13 +80,4 @@ impl Lazy for Sweeps {
         let (sweeps, style) = join(load(), load_style("sweep/style.css")).await;
         style.and(sweeps)
     }
-}
-
-thread_local! {
-    static WAY_BACK: RefCell<Html> = RefCell::default();
-}
-
-/// For the page that a chart's point has just opened, a notice that leads back to the chart.
-pub fn take_way_back() -> Html {
-    WAY_BACK.take()
 }

@@ -10,7 +10,8 @@ use yew::prelude::*;
 use super::el::El;
 
 thread_local! {
-    /// The field that is being typed in, with its name.
+    /// The field that is being typed in, with its name. It is global because the document has only
+    /// one focus.
     static EDITED: RefCell<Option<(AttrValue, HtmlInputElement)>> = const { RefCell::new(None) };
 }
 

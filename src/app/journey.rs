@@ -17,28 +17,35 @@ const PATH: &str = "faultline.path";
 /// that lesson.
 const COPY_BOOKMARK: &str = "faultline-copy-bookmark.";
 
-thread_local! {
-    /// The path chosen in this tab, kept in memory so that it applies even if storage is
-    /// unavailable.
-    static CHOSEN: RefCell<Option<String>> = const { RefCell::new(None) };
+/// The path chosen in this tab, kept in memory so that it applies even if storage is unavailable.
+/// The root component creates this.
+#[derive(Default)]
+pub struct ChosenPath(RefCell<Option<String>>);
+
+impl ChosenPath {
+    /// Puts the learner on the path with this id, and saves the choice.
+    pub(crate) fn choose(&self, id: &str) {
+        *self.0.borrow_mut() = Some(id.to_owned());
+        storage::write(PATH, id);
+    }
 }
 
-pub(crate) fn of(progress: &Progress) -> Journey<'_> {
+/// Compares by identity, so that a change of contents renders nothing again.
+impl PartialEq for ChosenPath {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+pub(crate) fn of<'a>(progress: &'a Progress, chosen_path: &ChosenPath) -> Journey<'a> {
+    let choice = chosen_path.0.borrow().clone();
     Journey {
         course: course(),
         roadmap: roadmap(),
         progress,
         bookmarks: Local.get(bookmarks::KEY).unwrap_or_default(),
-        choice: CHOSEN
-            .with_borrow(Clone::clone)
-            .or_else(|| Local.get(PATH))
-            .unwrap_or_default(),
+        choice: choice.or_else(|| Local.get(PATH)).unwrap_or_default(),
     }
-}
-
-pub(crate) fn choose_path(id: &str) {
-    CHOSEN.set(Some(id.to_owned()));
-    storage::write(PATH, id);
 }
 
 pub(crate) fn save_bookmark(slug: &str, step: &str) {

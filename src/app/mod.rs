@@ -7,6 +7,7 @@ pub mod dom;
 mod draft;
 pub mod el;
 pub mod error_pages;
+pub(crate) mod handover;
 pub mod header;
 pub mod icon;
 pub(crate) mod journey;
@@ -39,11 +40,14 @@ use yew::prelude::*;
 
 use crate::content::{LessonEntry, Unloaded, course, load_style};
 use crate::course_page::Section;
-use crate::lesson_page::{self, LessonPage, tools};
+use crate::lesson_page::{self, LessonPage, Prepared, tools};
+use crate::workspace::code::CodeState;
 use crate::{course_page, editor, hash_page};
 use backup_offer::BackupOffer;
 use el::{button, el};
+use handover::Handover;
 use icon::Icon;
+use journey::ChosenPath;
 use progress::{LessonProgress, Progress};
 
 /// Site-wide state and callbacks, available to every component.
@@ -73,6 +77,19 @@ pub struct Site {
     pub on_notice: Callback<String>,
     /// Shows a notice that lasts only until the reader leaves the open run.
     pub on_run_notice: Callback<String>,
+    /// Arguments for the next page that do not fit in its address.
+    pub(crate) handover: &'static Handover,
+    /// The state that outlives a code editor.
+    pub(crate) code_state: &'static CodeState,
+    /// The path that the learner has chosen in this tab.
+    pub(crate) chosen_path: &'static ChosenPath,
+}
+
+/// Properties of the root component.
+#[derive(Default, PartialEq, Properties)]
+pub struct Props {
+    /// The lesson that [`prepare`] has opened in advance, if any.
+    prepared: Prepared,
 }
 
 /// The page.
@@ -95,6 +112,9 @@ pub struct App {
     course: Option<Result<course_page::Page, Unloaded>>,
     /// The error pages, once their code has loaded or failed to.
     sorry: Option<Result<&'static error_pages::Pages, Unloaded>>,
+    handover: &'static Handover,
+    code_state: &'static CodeState,
+    chosen_path: &'static ChosenPath,
     _listeners: Vec<EventListener>,
 }
 
@@ -174,10 +194,15 @@ pub enum Msg {
 
 impl Component for App {
     type Message = Msg;
-    type Properties = ();
+    type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
+        // These three last as long as the browser's page. Leaking them keeps the destructors of
+        // lazily loaded types out of the first download.
+        let handover: &'static Handover = Box::leak(Box::<Handover>::default());
+        let code_state: &'static CodeState = Box::leak(Box::<CodeState>::default());
+        let chosen_path: &'static ChosenPath = Box::leak(Box::<ChosenPath>::default());
         storage::on_trouble(link.callback(Msg::Notice));
         let mut listeners = vec![
             lesson_page::lab::listen(),
@@ -202,7 +227,7 @@ impl Component for App {
                 print.emit(begins);
             }));
         }
-        listeners.extend(drop_file(link.callback(Msg::Notice)));
+        listeners.extend(drop_file(handover, link.callback(Msg::Notice)));
         let device = theme::device();
         let device_dark = device.as_ref().is_some_and(|query| query.matches());
         if let Some(query) = device {
@@ -225,6 +250,9 @@ impl Component for App {
             notices: Vec::new(),
             course: None,
             sorry: None,
+            handover,
+            code_state,
+            chosen_path,
             _listeners: listeners,
         };
         theme::apply(app.theme());
@@ -327,10 +355,9 @@ impl Component for App {
                     return false;
                 }
                 storage::write(progress::KEY, &progress.to_string());
-                if course()
-                    .lesson(&slug)
-                    .is_some_and(|lesson| journey::of(&progress).is_finished(lesson))
-                {
+                if course().lesson(&slug).is_some_and(|lesson| {
+                    journey::of(&progress, self.chosen_path).is_finished(lesson)
+                }) {
                     backup_offer::note_work();
                 }
                 self.progress = Rc::new(progress);
@@ -354,6 +381,9 @@ impl Component for App {
             on_letter_keys: link.callback(|()| Msg::LetterKeys),
             on_notice: link.callback(Msg::Notice),
             on_run_notice: link.callback(Msg::RunNotice),
+            handover: self.handover,
+            code_state: self.code_state,
+            chosen_path: self.chosen_path,
         };
         let skip = Callback::from(|event: MouseEvent| {
             // The site routes by URL fragment, so this link must not change the fragment.
@@ -378,7 +408,8 @@ impl Component for App {
 
 /// Preloads the code and data for the current address, so that the page renders at once. Failures
 /// are ignored here: the page retries, and reports a second failure itself.
-pub async fn prepare() {
+pub async fn prepare() -> Props {
+    let mut props = Props::default();
     // Yield first, because compiling the WebAssembly module has just blocked the main thread.
     dom::yield_to_browser().await;
     match Address::parse(&dom::fragment()) {
@@ -389,11 +420,12 @@ pub async fn prepare() {
             let _ = <hash_page::Hashes as part::Lazy>::load().await;
         }
         Ok(_) if editor::serves() => {}
-        Ok(address) => lesson_page::prepare(address).await,
+        Ok(address) => props.prepared = lesson_page::prepare(address).await,
         Err(_) => drop(error_pages::load().await),
     }
     let any_button = button("dismiss", Icon::Cross, "Dismiss").on_click(Callback::noop());
     warm_up::markup(any_button.into()).await;
+    props
 }
 
 fn stored_progress() -> Progress {
@@ -401,7 +433,7 @@ fn stored_progress() -> Progress {
 }
 
 /// Listens for a file that is dropped anywhere on the page, and opens it.
-fn drop_file(refuse: Callback<String>) -> [EventListener; 2] {
+fn drop_file(handover: &'static Handover, refuse: Callback<String>) -> [EventListener; 2] {
     let listen = |name: &'static str, mut on_drag: Box<dyn FnMut(&DragEvent)>| {
         let options = EventListenerOptions::enable_prevent_default();
         EventListener::new_with_options(&dom::document(), name, options, move |event| {
@@ -424,7 +456,7 @@ fn drop_file(refuse: Callback<String>) -> [EventListener; 2] {
         let refuse = refuse.clone();
         spawn_local(async move {
             match tools::load().await {
-                Ok(tools) => (tools.open)(file, refuse),
+                Ok(tools) => (tools.open)(file, handover, refuse),
                 Err(Unloaded) => refuse.emit(
                     "The file could not be opened, because part of the page did not load."
                         .to_owned(),
@@ -522,8 +554,10 @@ impl App {
                 match LessonEntry::at(address) {
                     Some(lesson) => {
                         let address = address.clone();
+                        let prepared = ctx.props().prepared.clone();
+                        let site = site.clone();
                         return html! {
-                            <LessonPage key={self.visit} site={site.clone()} {lesson} {address} />
+                            <LessonPage key={self.visit} {site} {lesson} {address} {prepared} />
                         };
                     }
                     None => self.sorry(|pages| (pages.no_lesson)(site, slug)),

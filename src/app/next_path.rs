@@ -5,12 +5,16 @@ use faultline_curriculum::roadmap::Path;
 use yew::Callback;
 
 use super::el::{El, el};
-use super::journey::{Journey, choose_path, resume};
+use super::journey::{ChosenPath, Journey, resume};
 
 /// A link to a path's next lesson, which also puts the learner on that path.
-pub(crate) fn link(journey: &Journey, (path, lesson): (&'static Path, &Lesson)) -> El {
+pub(crate) fn link(
+    journey: &Journey,
+    chosen_path: &'static ChosenPath,
+    (path, lesson): (&'static Path, &Lesson),
+) -> El {
     el("a")
         .set("href", resume(journey, lesson))
-        .on_click(Callback::from(move |_| choose_path(&path.id)))
+        .on_click(Callback::from(move |_| chosen_path.choose(&path.id)))
         .text(format!("Next path: {}", path.title))
 }

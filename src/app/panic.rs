@@ -10,6 +10,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlElement, Window};
 
 thread_local! {
+    /// Whether the panic page is shown. It is global because the panic hook must reach it.
     static SHOWN: Cell<bool> = const { Cell::new(false) };
 }
 

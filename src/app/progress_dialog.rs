@@ -1,7 +1,5 @@
 //! The dialog that saves and restores a backup, and resets progress.
 
-use std::cell::RefCell;
-
 use faultline_page::site::reminder;
 use faultline_run::format::text::decode;
 use faultline_storage::backup::{Backup, MAX_BYTES};
@@ -18,16 +16,6 @@ use crate::content::course;
 use crate::workspace::download::File;
 
 const FILE_NAME: &str = "faultline-progress.json";
-
-thread_local! {
-    /// The lessons whose restored programs no editor has shown yet.
-    static RESTORED: RefCell<Vec<&'static str>> = RefCell::default();
-}
-
-/// Whether a backup has just restored a lesson's program. Returns true only once per restore.
-pub(crate) fn take_restored(slug: &str) -> bool {
-    RESTORED.with_borrow_mut(|slugs| slugs.extract_if(.., |restored| *restored == slug).count() > 0)
-}
 
 /// The dialog's contents. Progress cannot be reset from within a lesson, because the open lesson
 /// would save its progress again.
@@ -233,7 +221,7 @@ async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> 
     let had_only_steps = !reminder::has_more_than_progress(&Local);
     let restored = backup.restore(&Local, course());
     let slugs = course().lessons.iter().map(|lesson| lesson.slug.as_str());
-    RESTORED.set(
+    site.code_state.note_restored(
         slugs
             .filter(|slug| backup.program(slug).is_some())
             .collect(),

@@ -13,7 +13,8 @@ use super::storage::{self, Local};
 use crate::content::course;
 
 thread_local! {
-    /// Results that could not be saved, by lesson. They count until the page is closed.
+    /// Results that could not be saved, by lesson. They count until the page is closed. This is
+    /// global, like the storage that it stands in for.
     static UNSAVED: RefCell<Vec<(String, Results)>> = const { RefCell::new(Vec::new()) };
 }
 

@@ -7,6 +7,8 @@ use web_sys::Element;
 use super::dom;
 
 thread_local! {
+    /// The splash while it is shown. It is global because the document has only one, which exists
+    /// before any component does.
     static SPLASH: RefCell<Option<Element>> = const { RefCell::new(None) };
 }
 

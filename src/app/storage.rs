@@ -17,6 +17,8 @@ const CORRUPT: &str = "Some saved data could not be read. It has been set aside 
      deleted, and is included in backups.";
 
 thread_local! {
+    /// The warnings that have been shown. This and the callback below are global, like the storage
+    /// whose failures they report.
     static SAID: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
     static ON_TROUBLE: RefCell<Callback<String>> = RefCell::new(Callback::noop());
 }

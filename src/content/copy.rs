@@ -26,6 +26,9 @@ pub struct OpenCopy {
 }
 
 thread_local! {
+    /// The copy that was opened last. It is global because it overlays the course's files for every
+    /// download, and because the preview frame's listener, which belongs to no component, replaces
+    /// it.
     static OPEN: RefCell<Option<Rc<OpenCopy>>> = const { RefCell::new(None) };
 }
 

@@ -15,6 +15,8 @@ use crate::lazy::lazy;
 pub const SYSTEM: &str = "sharding";
 
 thread_local! {
+    /// Whether a lesson has opened without the code. Both flags are global, because loading code
+    /// affects the whole program.
     static IS_DEFERRED: Cell<bool> = const { Cell::new(false) };
     static MAY_DEFER: Cell<bool> = const { Cell::new(true) };
 }

@@ -1,12 +1,11 @@
 //! The link decoders. They load on demand, since most visits begin without a link.
 
-use std::cell::RefCell;
 use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
 
 use faultline_curriculum::Lesson;
 use faultline_curriculum::suite::Feedback;
-use faultline_page::link::LinkContents;
+use faultline_page::link::{LinkContents, read};
 use faultline_run::{LinkError, Run, RunError};
 use faultline_session::playground;
 use faultline_sharing::Address;
@@ -15,17 +14,6 @@ use faultline_systems::{Playground, Scenario, SystemInfo};
 
 use super::{Unloaded, fetch, systems};
 use crate::lazy::lazy;
-
-thread_local! {
-    /// The address at which a file from an earlier release was last opened. It has to be remembered
-    /// because the run in it has been re-encoded in the current format.
-    static CONVERTED: RefCell<Option<Address>> = const { RefCell::new(None) };
-}
-
-/// Notes that an address was made from a run that an earlier release saved.
-pub fn note_converted(address: &Address) {
-    CONVERTED.set(Some(address.clone()));
-}
 
 type Loading = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, Unloaded>>>>;
 
@@ -87,12 +75,6 @@ async fn with_programs(system: &'static SystemInfo) -> Result<&'static SystemInf
     }));
     made().push(system);
     Ok(system)
-}
-
-fn read(address: &Address, lesson: &Lesson) -> Result<LinkContents, LinkError> {
-    let mut contents = faultline_page::link::read(address, lesson)?;
-    contents.is_older |= CONVERTED.with_borrow(|last| last.as_ref() == Some(address));
-    Ok(contents)
 }
 
 /// The run in an address, or else the first one of its story.

@@ -38,7 +38,8 @@ pub fn Home(props: &Props) -> Html {
     let update = use_force_update();
     let on_change = Callback::from(move |()| update.force_update());
     let wants_paths = use_mut_ref(|| false);
-    if paths::follow_link() {
+    let chosen_path = site.chosen_path;
+    if paths::follow_link(chosen_path) {
         *wants_paths.borrow_mut() = true;
     }
     let on_link = on_change.clone();
@@ -46,13 +47,13 @@ pub fn Home(props: &Props) -> Html {
         let listener = EventListener::new(&dom::window(), "hashchange", move |_| on_link.emit(()));
         || drop(listener)
     });
-    let on_choose = on_change.reform(journey::choose_path);
+    let on_choose = on_change.reform(move |id: &'static str| chosen_path.choose(id));
     let review = Rc::new(reviewer.map(|loaded| (loaded.read)()).unwrap_or_default());
     let review_section = match *reviewer {
         Some(reviewer) if !review.is_empty() => (reviewer.section)(Rc::clone(&review), on_change),
         _ => Html::default(),
     };
-    let journey = journey::of(&site.progress);
+    let journey = journey::of(&site.progress, site.chosen_path);
     let next = journey.next(outline::of_course()).map(LessonEntry);
     // Defer the catalogue until the first screen is drawn. Until then, an empty placeholder keeps
     // the later sections below the fold.

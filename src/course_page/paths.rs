@@ -7,7 +7,7 @@ use super::catalogue::Props;
 use super::thumbnail::thumbnail;
 use super::tile::tile;
 use crate::app::el::{El, el};
-use crate::app::journey::{Journey, choose_path, resume};
+use crate::app::journey::{ChosenPath, Journey, resume};
 use crate::app::outline;
 use crate::app::{dom, next_path};
 use crate::content::{LessonEntry, roadmap};
@@ -30,10 +30,10 @@ pub fn cards(props: &Props, journey: &Journey) -> Option<El> {
 }
 
 /// Puts the learner on the path that the address names, if the course has it, and says whether it does.
-pub fn follow_link() -> bool {
+pub fn follow_link(chosen_path: &ChosenPath) -> bool {
     let path = Address::path_in(&dom::fragment()).and_then(|id| roadmap().path(id));
     if let Some(path) = path {
-        choose_path(&path.id);
+        chosen_path.choose(&path.id);
         // Otherwise a reload would undo a later choice.
         dom::replace_fragment(&Address::Course.to_string());
     }
@@ -84,7 +84,7 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
             } else {
                 "Start this path"
             }),
-        None => finished(journey),
+        None => finished(journey, props.site.chosen_path),
     };
     let is_in_studio = lessons
         .iter()
@@ -104,11 +104,11 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
 }
 
 /// The message for a finished path. "These questions" are those on the lesson tiles beside it.
-fn finished(journey: &Journey) -> El {
+fn finished(journey: &Journey, chosen_path: &'static ChosenPath) -> El {
     let words = "You have finished this path, and can now answer each of these questions.";
     let next = journey.next_path(outline::of_course());
     let next = next.map(|next| {
-        next_path::link(journey, next)
+        next_path::link(journey, chosen_path, next)
             .class("btn")
             .id("follow-path")
     });

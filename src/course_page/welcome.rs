@@ -60,15 +60,17 @@ pub fn progress(site: &Site, journey: &Journey, next: Option<LessonEntry>) -> El
         .class("welcome")
         .set("aria-label", "Where you are")
         .child(words)
-        .child_some(next.map(|next| onward(journey, next)))
+        .child_some(next.map(|next| onward(site, journey, next)))
         .child(el("h2").class("said").text("Your lessons"))
         .child(el("ol").children(tiles))
 }
 
-fn onward(journey: &Journey, LessonEntry(lesson): LessonEntry) -> El {
+fn onward(site: &Site, journey: &Journey, LessonEntry(lesson): LessonEntry) -> El {
     let path = journey.next_path(outline::of_course());
     if let Some(next) = path.filter(|(_, first)| first.slug == lesson.slug) {
-        return next_path::link(journey, next).class("black").id("begin");
+        return next_path::link(journey, site.chosen_path, next)
+            .class("black")
+            .id("begin");
     }
     let verb = if journey.is_begun(lesson) {
         "Continue"

@@ -12,6 +12,7 @@ use super::screen::Open;
 use super::{Request, address_of, files, go_with};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
+use crate::app::handover::Handover;
 use crate::app::storage::Local;
 use crate::content::course;
 
@@ -21,13 +22,14 @@ struct Props {
     is_lesson: bool,
     /// The id of the copy that is open, if it has been saved.
     open: Option<String>,
+    handover: &'static Handover,
 }
 
-pub fn content(open: &Open) -> Html {
+pub fn content(open: &Open, handover: &'static Handover) -> Html {
     let slug = open.source.lesson().slug.clone();
     let is_lesson = open.source.is_lesson;
     let open = open.draft.saved.as_ref().map(|saved| saved.id.clone());
-    html! { <Copies {slug} {is_lesson} {open} /> }
+    html! { <Copies {slug} {is_lesson} {open} {handover} /> }
 }
 
 #[component]
@@ -35,11 +37,12 @@ fn Copies(props: &Props) -> Html {
     let refusal = use_state(String::new);
     let redraw = use_force_update();
     let here = address_of(&props.slug);
+    let handover = props.handover;
     let start = |id, words, request: fn() -> Request| {
         let here = here.clone();
         button_of("btn", words)
             .id(id)
-            .on_click(Callback::from(move |_| go_with(&here, request())))
+            .on_click(Callback::from(move |_| go_with(handover, &here, request())))
     };
     let on_deleted = {
         let open = props.open.clone();
@@ -63,7 +66,11 @@ fn Copies(props: &Props) -> Html {
     });
     let stories = earlier_stories(&props.slug);
     let rows: Vec<_> = copies
-        .chain(stories.into_iter().map(|story| earlier(story, &here)))
+        .chain(
+            stories
+                .into_iter()
+                .map(|story| earlier(story, &here, handover)),
+        )
         .collect();
     let words = if rows.is_empty() {
         "Nothing is saved yet. A copy is saved as soon as you change it."
@@ -80,7 +87,7 @@ fn Copies(props: &Props) -> Html {
         // So that the same file can be picked again.
         field.set_value("");
         let refuse = refuse.clone();
-        files::open(picked, Callback::from(move |why| refuse.set(why)));
+        files::open(picked, handover, Callback::from(move |why| refuse.set(why)));
     });
     let picker = el("input")
         .id("open-edits")
@@ -190,7 +197,7 @@ fn row(saved: &Saved, edits: &Edits, standing: Standing, on_deleted: &Callback<S
 }
 
 /// A story that an earlier release saved. It stays as it is, and opens as a new one.
-fn earlier(story: Story, here: &str) -> El {
+fn earlier(story: Story, here: &str, handover: &'static Handover) -> El {
     let title = if story.title.is_empty() {
         "Untitled story"
     } else {
@@ -202,6 +209,6 @@ fn earlier(story: Story, here: &str) -> El {
     );
     let here = here.to_owned();
     line.child(button_of("btn", "Open").on_click(Callback::from(move |_| {
-        go_with(&here, Request::Story(story.clone()))
+        go_with(handover, &here, Request::Story(story.clone()))
     })))
 }

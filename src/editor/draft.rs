@@ -23,7 +23,8 @@ const WITHHELD: &str = "This site publishes an edited version of the lesson, and
     from the original. To change the published version, open its file under Copies.";
 
 thread_local! {
-    /// Edits that the browser refused to save, kept in memory until the page is closed.
+    /// Edits that the browser refused to save, kept in memory until the page is closed. This is
+    /// global, like the storage that it stands in for.
     static UNSAVED: RefCell<Vec<(Option<Saved>, Edits)>> = const { RefCell::new(Vec::new()) };
 }
 

@@ -10,6 +10,7 @@ use yew::Callback;
 
 use super::{Request, address_of, go_with, story_folder};
 use crate::app::dom;
+use crate::app::handover::Handover;
 use crate::content::{LessonEntry, course, systems};
 
 /// The largest file that the editor opens. It exceeds a course's limit, because the editor must be
@@ -17,7 +18,7 @@ use crate::content::{LessonEntry, course, systems};
 const MAX_BYTES: usize = 16 * MAX_FILE_BYTES;
 
 /// Goes to the editor of the lesson that the files belong to, or says why not.
-pub fn open(files: Vec<File>, refuse: Callback<String>) {
+pub fn open(files: Vec<File>, handover: &'static Handover, refuse: Callback<String>) {
     spawn_local(async move {
         let Some(name) = files.first().map(File::name) else {
             return;
@@ -29,7 +30,7 @@ pub fn open(files: Vec<File>, refuse: Callback<String>) {
             edits(&files[0]).await
         };
         match outcome {
-            Ok((slug, request)) => go_with(&address_of(&slug), request),
+            Ok((slug, request)) => go_with(handover, &address_of(&slug), request),
             Err(why) => refuse.emit(format!("Could not open {name}: {why}.")),
         }
     });

@@ -51,6 +51,8 @@ struct Preview {
 }
 
 thread_local! {
+    /// Global, because the listeners for the editor's events belong to no component and outlive
+    /// each lesson that they open.
     static PREVIEW: RefCell<Preview> = RefCell::default();
 }
 

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::draft::Draft;
 use super::preview::{Device, Preview};
 use super::source::Source;
-use super::{REQUEST, copies, linked, share};
+use super::{copies, linked, share};
 use crate::app::el::el;
 use crate::app::{Site, dom, header, opening, splash};
 use crate::content::Unloaded;
@@ -223,7 +223,8 @@ fn undo_key(event: &KeyboardEvent) -> Option<Msg> {
 
 impl Open {
     fn new(ctx: &Context<Screen>, source: Rc<Source>) -> Self {
-        let draft = Draft::open(&source, &ctx.props().address, REQUEST.take());
+        let Props { site, address } = ctx.props();
+        let draft = Draft::open(&source, address, site.handover.editor_request.take());
         dom::set_title(&format!("{TITLE}: {}", source.lesson().title));
         let is_blank = draft.editor.is_added() && draft.editor.text(Field::Heading).is_empty();
         let mut open = Self {
@@ -388,7 +389,7 @@ impl Open {
                 Dialog::Copies => (
                     "copies-dialog",
                     "Your copies and stories",
-                    copies::content(self),
+                    copies::content(self, site.handover),
                 ),
             };
             html! { <crate::app::dialog::Dialog {id} {title} {content} {on_close} /> }

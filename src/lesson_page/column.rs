@@ -82,6 +82,8 @@ impl PageView<'_> {
             revisable: self.state.revisable_setting(),
             questions: self.questions(),
             is_lesson: !self.state.content().is_playground(),
+            handover: self.site.handover,
+            code_state: self.site.code_state,
         };
         let content = Callback::from(move |tools: &'static Tools| (tools.panel)(&props));
         html! { <Part<Tools> {content} /> }

@@ -68,6 +68,7 @@ impl LessonPage {
 
     fn perform(&mut self, ctx: &Context<Self>, lesson: &OpenLesson, effect: Effect) {
         let site = &ctx.props().site;
+        let code_state = site.code_state;
         let page = ctx.link().clone();
         let slug = lesson.state.borrow().lesson().slug.clone();
         match effect {
@@ -130,7 +131,7 @@ impl LessonPage {
             Effect::SaveVote(vote) => save_vote(vote.as_deref()),
 
             Effect::Record | Effect::PrepareRecorder => match self.code_tools {
-                Some(tools) => (tools.record)(&self.workspace(ctx, lesson)),
+                Some(tools) => (tools.record)(&self.workspace(ctx, lesson), code_state),
                 None if matches!(effect, Effect::Record) => spawn_local(async move {
                     page.send_message(Msg::CodeTools(CodeTools::load().await.ok()));
                 }),
@@ -138,15 +139,15 @@ impl LessonPage {
             },
             Effect::Debug(evidence) => {
                 if let Some(tools) = self.code_tools {
-                    (tools.debug)(*evidence);
+                    (tools.debug)(code_state, *evidence);
                 }
             }
             Effect::RunEditor => match self.code_tools {
-                Some(tools) => (tools.run)(),
+                Some(tools) => (tools.run)(code_state),
                 // The tools have not loaded yet, because no program has needed recording.
-                None => spawn_local(async {
+                None => spawn_local(async move {
                     if let Ok(tools) = CodeTools::load().await {
-                        (tools.run)();
+                        (tools.run)(code_state);
                     }
                 }),
             },

@@ -3,10 +3,6 @@
 
 mod answers;
 
-use std::cell::RefCell;
-use std::rc::{Rc, Weak};
-
-use faultline_page::LessonState;
 use gloo_events::EventListener;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
@@ -14,10 +10,6 @@ use web_sys::Event;
 use crate::app::dom;
 use crate::content::Unloaded;
 use crate::lazy::lazy;
-
-thread_local! {
-    static OPEN: RefCell<Weak<RefCell<LessonState>>> = const { RefCell::new(Weak::new()) };
-}
 
 lazy! { live_lab:
     fn load() -> Result<fn(Event), Unloaded> {
@@ -35,10 +27,4 @@ pub fn listen() -> EventListener {
             }
         });
     })
-}
-
-/// Says that a lesson has been drawn anew, or that none is open any more.
-pub(super) fn note(state: Option<&Rc<RefCell<LessonState>>>) {
-    OPEN.set(state.map(Rc::downgrade).unwrap_or_default());
-    dom::announce("lesson-changed");
 }

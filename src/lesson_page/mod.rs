@@ -67,6 +67,7 @@ use yew::prelude::*;
 use crate::app::part::Lazy as _;
 use crate::app::{Site, dom, error_pages, journey, opening, splash, warm_up};
 use crate::content::{LessonEntry, LessonRef, OpenError, Whole, open};
+use crate::sweep::StagedChart;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::keys;
 use crate::workspace::panel;
@@ -93,6 +94,9 @@ pub struct Props {
     /// If set, supplies the page's run in place of the address.
     #[prop_or_default]
     pub guest: Option<Guest>,
+    /// The lesson, if it was opened in advance.
+    #[prop_or_default]
+    pub prepared: Prepared,
 }
 
 /// Opens the page on a run that no address can hold, and records that run itself.
@@ -119,6 +123,8 @@ pub struct LessonPage {
     draw_vote: Option<vote::Draw>,
     /// The notice on a run that was opened from a chart.
     way_back: Html,
+    /// The sweep's chart that is on the stage, if any.
+    staged_chart: StagedChart,
     /// The document being printed.
     paper: Option<Html>,
     print_listener: Option<EventListener>,
@@ -159,31 +165,38 @@ pub enum Unopened {
     Broken(OpenError, &'static error_pages::Pages),
 }
 
-/// The result of opening a lesson.
-type Opened = Result<(Whole, Session, Vec<SavedRun>), Unopened>;
+/// A lesson, a session of its run, and the saved runs to check on replay.
+type LessonRun = (Whole, Session, Vec<SavedRun>);
 
-thread_local! {
-    /// A lesson that was opened before its page was created, with its address.
-    static READY: RefCell<Option<(Address, Opened)>> = const { RefCell::new(None) };
-    static WANTS_ROOM: Cell<bool> = const { Cell::new(false) };
-}
+/// The result of opening a lesson: its run and, if that opens in the studio, the studio's
+/// constructor.
+type Opened = Result<(LessonRun, Option<studio::Start>), Unopened>;
 
-/// Has the next lesson open with the live room's dialog.
-pub fn request_room() {
-    WANTS_ROOM.set(true);
-}
+/// A lesson that was opened before its page was created, with its address. The first page takes it.
+#[derive(Clone, Default)]
+pub struct Prepared(Option<Rc<Cell<Option<AddressedLesson>>>>);
 
-/// Opens an address's lesson in advance, for the page component that is about to be created.
-pub async fn prepare(address: Address) {
-    if let Some(lesson) = LessonEntry::at(&address) {
-        let opened = opened(lesson, address.clone()).await;
-        READY.set(Some((address, opened)));
+type AddressedLesson = (Address, Opened);
+
+impl PartialEq for Prepared {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.as_ref().map(Rc::as_ptr) == other.0.as_ref().map(Rc::as_ptr)
     }
 }
 
+/// Opens an address's lesson in advance, for the page component that is about to be created.
+pub async fn prepare(address: Address) -> Prepared {
+    let Some(lesson) = LessonEntry::at(&address) else {
+        return Prepared::default();
+    };
+    let is_converted = false;
+    let opened = opened(lesson, address.clone(), is_converted).await;
+    Prepared(Some(Rc::new(Cell::new(Some((address, opened))))))
+}
+
 /// Loads a lesson and opens the run in its address.
-async fn opened(lesson: LessonEntry, address: Address) -> Opened {
-    match open(lesson, &address).await {
+async fn opened(lesson: LessonEntry, address: Address, is_converted: bool) -> Opened {
+    match open(lesson, &address, is_converted).await {
         Ok(opened) => {
             let ((whole, _), session, _) = &opened;
             if session.needs_recording() {
@@ -193,12 +206,14 @@ async fn opened(lesson: LessonEntry, address: Address) -> Opened {
             }
             warm_up::stage(session).await;
             if is_studio(whole, session, &address) {
-                studio::load().await.map_err(|_| Unopened::Unloaded)?;
-            } else if !lesson.is_in_course() {
+                let start = studio::load().await.map_err(|_| Unopened::Unloaded)?;
+                return Ok((opened, Some(start)));
+            }
+            if !lesson.is_in_course() {
                 // A toolbar that arrived after the first frame would push the stage down.
                 let _ = playground::Playground::load().await;
             }
-            Ok(opened)
+            Ok((opened, None))
         }
         Err(OpenError::Unloaded) => Err(Unopened::Unloaded),
         Err(why) => {
@@ -273,7 +288,8 @@ impl Component for LessonPage {
             draw_activity: None,
             code_tools: None,
             draw_vote: None,
-            way_back: crate::sweep::take_way_back(),
+            way_back: ctx.props().site.handover.way_back.take(),
+            staged_chart: StagedChart::default(),
             paper: None,
             print_listener: None,
             pending_focus: None,
@@ -290,7 +306,7 @@ impl Component for LessonPage {
             key_mode,
             _listeners: listeners,
         };
-        let ready = READY.take();
+        let ready = ctx.props().prepared.0.as_deref().and_then(Cell::take);
         match ready.filter(|(address, _)| *address == ctx.props().address) {
             Some((_, opened)) => send_later(ctx, Msg::Opened(Box::new(opened))),
             None => match &ctx.props().guest {
@@ -321,7 +337,6 @@ impl Component for LessonPage {
         };
         self.update_key_mode(ctx, lesson);
         remote::note(Some((&lesson.state, ctx.link())));
-        lab::note(Some(&lesson.state));
         let step = lesson.state.borrow().session().step_index();
         if std::mem::replace(&mut self.drawn_step, step) != step {
             phone::rewind_text();
@@ -348,7 +363,16 @@ impl Component for LessonPage {
                     self.perform_all(ctx, &lesson, effects);
                 }
             }
-            Msg::Opened(opened) => self.open(ctx, *opened, None),
+            Msg::Opened(opened) => match *opened {
+                Ok((run, start_studio)) => {
+                    let (_, session, _) = &run;
+                    let design_file = &ctx.props().site.handover.design_file;
+                    let studio =
+                        start_studio.map(|start| start(session, ctx.link(), design_file.take()));
+                    self.open(ctx, run, studio);
+                }
+                Err(why) => self.lesson = Err(why),
+            },
             Msg::Rehearse(index) => return self.rehearse(ctx, index),
             Msg::Retry => self.load(ctx),
             Msg::CodeTools(tools) => {
@@ -429,7 +453,6 @@ impl Component for LessonPage {
 
     fn destroy(&mut self, _: &Context<Self>) {
         remote::note(None);
-        lab::note(None);
         // Close the state explicitly, because a workspace component may keep the player, and so the
         // state, alive for a while.
         if let Ok(lesson) = &self.lesson {
@@ -451,30 +474,23 @@ impl LessonPage {
     /// Loads the lesson's system and opens the run.
     fn load(&mut self, ctx: &Context<Self>) {
         let Props {
-            lesson, address, ..
+            site,
+            lesson,
+            address,
+            ..
         } = ctx.props();
-        let opened = opened(*lesson, address.clone());
+        let is_converted = site.handover.converted_address.borrow().as_ref() == Some(address);
+        let opened = opened(*lesson, address.clone(), is_converted);
         self.lesson = Err(Unopened::Loading);
         let link = ctx.link().clone();
         spawn_local(async move { link.send_message(Msg::Opened(Box::new(opened.await))) });
     }
 
-    fn open(&mut self, ctx: &Context<Self>, opened: Opened, guest: Option<LoadedActivity>) {
-        let ((lesson, extras), session, expected) = match opened {
-            Ok(opened) => opened,
-            Err(why) => {
-                self.lesson = Err(why);
-                return;
-            }
-        };
+    fn open(&mut self, ctx: &Context<Self>, run: LessonRun, guest: Option<LoadedActivity>) {
+        let ((lesson, extras), session, expected) = run;
         let Props { site, address, .. } = ctx.props();
-        let guest = if is_studio(&lesson, &session, address) {
-            studio::start(&session, ctx.link())
-        } else {
-            guest
-        };
         let (guest, draw) = guest.map(|guest| (guest.activity, guest.draw)).unzip();
-        let following = journey::of(&site.progress).following(&lesson.0);
+        let following = journey::of(&site.progress, site.chosen_path).following(&lesson.0);
         let opening = Opening {
             lesson: Rc::clone(&lesson.0),
             extras,
@@ -489,7 +505,7 @@ impl LessonPage {
             shows_tools: panel::shows_tools(),
             has_room_for_column: column::fits_beside_stage(),
             pinned_panel: panel::pinned(),
-            requested_panel: panel::take_requested(),
+            requested_panel: site.handover.panel.take(),
             saved_vote: effects::saved_vote(),
             has_lecture: vote::browser::has_lecture(),
             guest,
@@ -518,7 +534,7 @@ impl LessonPage {
     fn show(&mut self, ctx: &Context<Self>, lesson: &OpenLesson, effects: Vec<Effect>) {
         self.lesson = Ok(lesson.clone());
         self.perform_all(ctx, lesson, effects);
-        if WANTS_ROOM.take() {
+        if ctx.props().site.handover.opens_room.take() {
             ctx.link()
                 .send_message(Message::Press(keys::Press::LiveRoom));
         }
@@ -559,7 +575,8 @@ impl LessonPage {
 
     fn update_speaker_view(&self) {
         if let Ok(lesson) = &self.lesson {
-            self.speaker.update(&lesson.state.borrow());
+            self.speaker
+                .update(&lesson.state.borrow(), &self.staged_chart);
         }
     }
 

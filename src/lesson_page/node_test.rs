@@ -125,7 +125,7 @@ async fn open() -> Result<Guest, String> {
                 draw: screen::draw,
             };
             let opened = ((lesson, Extras::default()), session, Vec::new());
-            page.open(ctx, Ok(opened), Some(guest));
+            page.open(ctx, opened, Some(guest));
             dom::set_title(TITLE);
         }
     }));

@@ -22,12 +22,14 @@ impl PageView<'_> {
             Layout::Beside { expands }
         };
         let case = state.test_case();
+        let code_state = self.site.code_state;
         let content = Callback::from(move |tools: &'static CodeTools| {
             (tools.code)(code::Props {
                 workspace: workspace.clone(),
                 lesson: lesson.clone(),
                 layout,
                 case: case.clone(),
+                code_state,
             })
         });
         let class = if state.is_coding() {

@@ -24,6 +24,7 @@ use yew::prelude::*;
 use super::view::PageView;
 use super::{completion, end_page};
 use crate::app::el::{El, button_of, el};
+use crate::app::journey::ChosenPath;
 use crate::app::outline::{self, outline};
 use crate::app::prose::blocks;
 use crate::app::quiz::{Asked, Quiz, Setting};
@@ -36,6 +37,7 @@ use pages::Pages;
 pub struct Props {
     lesson: LessonRef,
     progress: Rc<Progress>,
+    chosen_path: &'static ChosenPath,
     /// Set if only the main part has ended.
     main_part: Option<MainPart>,
     theme: &'static Theme,
@@ -51,6 +53,7 @@ impl PageView<'_> {
         Props {
             lesson: self.lesson(),
             progress: Rc::clone(&self.site.progress),
+            chosen_path: self.site.chosen_path,
             main_part: self.state.ended_part(),
             theme: self.site.theme,
             on_deeper: self.presses(Press::Deeper),
@@ -161,7 +164,7 @@ fn Ending(props: &Props) -> Html {
     });
     let outline = outline();
     let end = outline.lesson(&lesson.0.slug).map(|outline| Completion {
-        journey: journey::of(&props.progress),
+        journey: journey::of(&props.progress, props.chosen_path),
         lesson: &lesson.0,
         outline,
         main_part,
@@ -267,7 +270,7 @@ type Next = (El, Option<El>);
 /// suggestion beyond the path.
 fn next_for_learner(props: &Props) -> Next {
     let lesson = &props.lesson.0;
-    let journey = journey::of(&props.progress);
+    let journey = journey::of(&props.progress, props.chosen_path);
     let Some(path) = journey.path_through(lesson) else {
         return next_in_order(props);
     };
@@ -275,7 +278,10 @@ fn next_for_learner(props: &Props) -> Next {
         let about = el("p")
             .class("muted")
             .text(format!("Up next: {}", next.0.summary));
-        return (next_path::link(&journey, next), Some(about));
+        return (
+            next_path::link(&journey, props.chosen_path, next),
+            Some(about),
+        );
     }
     let next = journey
         .unfinished_after(path, lesson)
@@ -289,7 +295,7 @@ fn next_for_learner(props: &Props) -> Next {
 /// The lesson that follows on the path or in the course, whether or not it is finished.
 fn next_in_order(props: &Props) -> Next {
     let lesson = &props.lesson;
-    let journey = journey::of(&props.progress);
+    let journey = journey::of(&props.progress, props.chosen_path);
     let (next, other, home) = match journey.path_through(&lesson.0) {
         Some(_) => (
             journey.following(&lesson.0).map(LessonEntry),

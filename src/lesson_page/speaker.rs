@@ -22,6 +22,7 @@ use yew::prelude::*;
 
 use super::tools::{self, Tools};
 use crate::app::dom;
+use crate::sweep::StagedChart;
 
 /// The speaker's window, once it has sent a message.
 #[derive(Default)]
@@ -62,13 +63,13 @@ impl SpeakerLink {
 
     /// Sends the speaker's window a cue. If the tools have not loaded yet, a later heartbeat sends
     /// it.
-    pub fn update(&self, state: &LessonState) {
+    pub fn update(&self, state: &LessonState, chart: &StagedChart) {
         static TOOLS: OnceLock<&Tools> = OnceLock::new();
         let Some(window) = self.window() else {
             return;
         };
         match TOOLS.get() {
-            Some(tools) => (tools.send_cue)(window, state),
+            Some(tools) => (tools.send_cue)(window, state, chart),
             None => spawn_local(async {
                 if let Ok(tools) = tools::load().await {
                     TOOLS.get_or_init(|| tools);
@@ -78,10 +79,10 @@ impl SpeakerLink {
     }
 }
 
-pub(super) fn send_cue(window: &Window, state: &LessonState) {
+pub(super) fn send_cue(window: &Window, state: &LessonState, chart: &StagedChart) {
     let mut cue = state.cue(dom::is_full_screen());
     if state.shows_sweep() {
-        cue.stage = Some(crate::sweep::staged_chart());
+        cue.stage = Some(chart.html());
     }
     send(window, &cue);
 }

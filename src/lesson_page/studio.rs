@@ -18,8 +18,6 @@ mod text;
 mod top;
 mod undo_keys;
 
-use std::cell::Cell;
-
 use faultline_page::share::image::Subject;
 use faultline_session::Session;
 use faultline_view::theme::Theme;
@@ -31,19 +29,15 @@ use super::LessonPage;
 use super::goal::Loading;
 use super::view::LoadedActivity;
 use crate::app::dom;
+use crate::app::handover::Handover;
 use crate::content::{Unloaded, load_style};
 use crate::lazy::lazy;
 
 pub const ADDRESS: &str = "#/studio";
 
-type Start = fn(&Session, &Scope<LessonPage>) -> LoadedActivity;
+/// Creates the studio around a session, and opens a design's file in it if one is given.
+pub(super) type Start = fn(&Session, &Scope<LessonPage>, Option<File>) -> LoadedActivity;
 type Export = fn(&Subject, &Session, &Theme) -> String;
-
-thread_local! {
-    static START: Cell<Option<Start>> = const { Cell::new(None) };
-    /// A design's file that was dropped on the page, until the studio has opened.
-    static DROPPED: Cell<Option<File>> = const { Cell::new(None) };
-}
 
 lazy! { studio_page:
     fn starter() -> Result<(Start, Export), Unloaded> {
@@ -58,10 +52,10 @@ lazy! { studio_brief:
 }
 
 /// Loads the studio's code and style sheets.
-pub(super) async fn load() -> Result<(), Unloaded> {
+pub(super) async fn load() -> Result<Start, Unloaded> {
     let (start, styles) = join(starter(), load_styles()).await;
-    START.set(Some(start?.0));
-    styles
+    styles?;
+    Ok(start?.0)
 }
 
 /// Loads the code that exports a design as a picture, which *Share* needs only for designs.
@@ -86,14 +80,9 @@ pub(super) async fn load_briefs(slug: String) -> Result<LoadedActivity, Unloaded
     brief_loader().await?(slug).await
 }
 
-/// The studio around a session, provided that it has been loaded.
-pub(super) fn start(session: &Session, page: &Scope<LessonPage>) -> Option<LoadedActivity> {
-    START.get().map(|start| start(session, page))
-}
-
 /// Goes to the studio, and opens a design's file there.
-pub fn open_file(file: File) {
-    DROPPED.set(Some(file));
+pub fn open_file(file: File, handover: &Handover) {
+    handover.design_file.set(Some(file));
     dom::go(ADDRESS);
 }
 

@@ -13,18 +13,22 @@ impl PageView<'_> {
     pub(super) fn sweep(&self) -> Html {
         let workspace = self.workspace.clone();
         let is_embedded = self.state.content().placement() == Placement::Embedded;
+        let handover = self.site.handover;
+        let staged_chart = self.component.staged_chart.clone();
         let on_edit = (!is_embedded).then(|| self.opens_what_if());
         let content = Callback::from(move |sweeps: &'static Sweeps| {
-            (sweeps.step)(&workspace, on_edit.clone())
+            (sweeps.step)(&workspace, handover, staged_chart.clone(), on_edit.clone())
         });
         html! { <Part<Sweeps> {content} /> }
     }
 
     pub(super) fn what_if(&self) -> Html {
         let workspace = self.workspace.clone();
+        let handover = self.site.handover;
         let is_of_step = self.state.shows_sweep();
-        let content =
-            Callback::from(move |sweeps: &'static Sweeps| (sweeps.what_if)(&workspace, is_of_step));
+        let content = Callback::from(move |sweeps: &'static Sweeps| {
+            (sweeps.what_if)(&workspace, handover, is_of_step)
+        });
         html! { <Part<Sweeps> {content} /> }
     }
 

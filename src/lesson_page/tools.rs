@@ -14,14 +14,18 @@ use futures_util::future::join;
 use web_sys::{File, Window};
 use yew::prelude::*;
 
+use super::remote::StateReader;
 use super::{
     ending, faults, figures, paper, recap, room_keys, settings, speaker, step_picker, text, vote,
 };
+use crate::app::handover::Handover;
 use crate::app::part::Lazy;
 use crate::app::progress::Progress;
 use crate::app::{Site, dom, progress_dialog};
 use crate::content::{LessonRef, Unloaded};
 use crate::lazy::lazy;
+use crate::sweep::StagedChart;
+use crate::workspace::code::CodeState;
 use crate::workspace::intent::Workspace;
 use crate::workspace::keys::Press;
 use crate::workspace::panel::{Panel, Tab};
@@ -53,6 +57,10 @@ pub struct PanelProps {
     pub questions: Html,
     /// Whether the run belongs to a step, and may hold the events of later ones.
     pub is_lesson: bool,
+    /// Holds the terminal while its panel is closed, and passes it to the next lesson.
+    pub handover: &'static Handover,
+    /// The state that outlives the code editor.
+    pub code_state: &'static CodeState,
 }
 
 /// Properties of a dialog.
@@ -69,6 +77,10 @@ pub struct ModalProps {
     pub steps: StepList,
     /// The subject shown on the stage.
     pub stage: Subject,
+    /// The sweep's chart that is on the stage, if any.
+    pub staged_chart: StagedChart,
+    /// The lesson's state.
+    pub state: StateReader,
 }
 
 /// The entry points of the lazily loaded tools. They are plain functions, so calls are synchronous
@@ -94,11 +106,11 @@ pub struct Tools {
     /// The speaker's window, with letter keys or without.
     pub speaker: fn(bool) -> Html,
     /// Sends the current cue to the speaker's window.
-    pub send_cue: fn(&Window, &LessonState),
+    pub send_cue: fn(&Window, &LessonState, &StagedChart),
     /// Loads the code for class votes.
     pub voting: fn(Callback<Message>) -> vote::browser::Loading,
     /// Opens a run file, or says why not.
-    pub open: fn(File, Callback<String>),
+    pub open: fn(File, &'static Handover, Callback<String>),
     /// A program's version history, with what to call on restoring and on closing.
     pub history: fn(String, Callback<String>, Callback<()>) -> Html,
 }
@@ -142,13 +154,13 @@ pub struct CodeTools {
     /// The editor.
     pub code: fn(code::Props) -> Html,
     /// Records a run that has a program.
-    pub record: fn(&Workspace),
+    pub record: fn(&Workspace, &'static CodeState),
     /// Runs the editor's text.
-    pub run: fn(),
+    pub run: fn(&CodeState),
     /// Renders the status of a protocol's stage while it waits.
     pub waiting: fn() -> Html,
     /// Opens the editor's debugger on a failure.
-    pub debug: fn(Evidence),
+    pub debug: fn(&CodeState, Evidence),
     /// Renders the outcome of the test case on the stage.
     pub case: fn(&TestCase, &Workspace) -> Html,
     /// Renders the status of any other stage while a development server builds the engine.
@@ -160,8 +172,8 @@ lazy! { code_tools:
         Ok(&CodeTools {
             code: code::content,
             record: code::record,
-            run: code::run,
-            debug: code::debug,
+            run: CodeState::run,
+            debug: CodeState::debug,
             case: code::case_note,
             waiting: code::waiting,
             awaiting_build: code::awaiting_build,
@@ -192,8 +204,9 @@ fn panel(props: &PanelProps) -> Html {
             workspace: workspace.clone(),
             lesson: props.lesson.clone(),
             layout: code::Layout::Column,
+            code_state: props.code_state,
         }),
-        Panel::Terminal => console::content(workspace),
+        Panel::Terminal => console::content(workspace, props.handover),
         Panel::Why => text::why(&props.lesson, props.step),
         Panel::Words => text::in_words(workspace),
     }
@@ -202,7 +215,14 @@ fn panel(props: &PanelProps) -> Html {
 fn modal(props: &ModalProps) -> Html {
     match props.modal {
         Modal::Steps => step_picker::content(props),
-        Modal::Share => share::content(&props.workspace, props.lesson.clone(), props.stage.clone()),
+        Modal::Share => share::content(share::Props {
+            workspace: props.workspace.clone(),
+            lesson: props.lesson.clone(),
+            stage: props.stage.clone(),
+            staged_chart: props.staged_chart.clone(),
+            state: props.state.clone(),
+            handover: props.site.handover,
+        }),
         Modal::Backup => progress_dialog::content(&props.site, false),
         Modal::Help => text::help(),
         // These dialogs load and render separately.

@@ -10,10 +10,11 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::WAY_BACK;
+use super::StagedChart;
 use super::pool::Pool;
 use crate::app::dom;
 use crate::app::el::el;
+use crate::app::handover::Handover;
 use crate::workspace::code::wire::Heard;
 use crate::workspace::download::File;
 use crate::workspace::share::to_clipboard;
@@ -42,12 +43,14 @@ impl PartialEq for Blank {
 pub struct Props {
     pub sweep: Blank,
     pub theme: &'static Theme,
+    /// Passes a notice that leads back to the chart to the page of a point's run.
+    pub handover: &'static Handover,
     /// The URL fragment for "Back to the chart" in a point's run; `None` uses the current one.
     #[prop_or_default]
     pub home: Option<String>,
-    /// Whether the chart is shown on the stage, in place of the simulation.
+    /// Receives the chart, if it is shown on the stage in place of the simulation.
     #[prop_or_default]
-    pub is_staged: bool,
+    pub staged_chart: Option<StagedChart>,
     /// The labels to highlight.
     #[prop_or_default]
     pub marks: Vec<String>,
@@ -113,16 +116,16 @@ impl Component for Figure {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        if ctx.props().is_staged {
+        if let Some(staged_chart) = &ctx.props().staged_chart {
             let curves = self.curves.clone();
             let draw = move || curves.svg();
-            super::STAGED.set(Some(Box::new(draw)));
+            staged_chart.set(Some(Box::new(draw)));
         }
     }
 
     fn destroy(&mut self, ctx: &Context<Self>) {
-        if ctx.props().is_staged {
-            super::STAGED.set(None);
+        if let Some(staged_chart) = &ctx.props().staged_chart {
+            staged_chart.set(None);
         }
         self.remember();
     }
@@ -262,7 +265,7 @@ impl Figure {
                     .set("href", home)
                     .text("Back to the chart"),
             );
-        WAY_BACK.set(notice.into());
+        ctx.props().handover.way_back.set(notice.into());
         dom::go(&address);
     }
 

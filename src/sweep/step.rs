@@ -9,14 +9,21 @@ use faultline_systems::SystemInfo;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::StagedChart;
 use super::figure::{Blank, Figure};
 use crate::app::dom;
 use crate::app::el::{button_of, el};
+use crate::app::handover::Handover;
 use crate::content::{copy, fetch};
 use crate::workspace::intent::Workspace;
 
 /// The step's chart, shown in place of the stage. `on_edit` is `None` only on an embedded stage.
-pub fn content(workspace: &Workspace, on_edit: Option<Callback<()>>) -> Html {
+pub fn content(
+    workspace: &Workspace,
+    handover: &'static Handover,
+    staged_chart: StagedChart,
+    on_edit: Option<Callback<()>>,
+) -> Html {
     let (slug, step) = workspace.player.read(place);
     let home = copy::within(Address::of_step(&slug, &step))
         + if on_edit.is_some() { "" } else { "&embed" };
@@ -28,7 +35,17 @@ pub fn content(workspace: &Workspace, on_edit: Option<Callback<()>>) -> Html {
     let theme = workspace.theme;
     let marks = workspace.player.read(Session::focus).marks;
     let content = Callback::from(move |sweep: Blank| {
-        html! { <Figure {sweep} {theme} is_staged=true home={home.clone()} marks={marks.clone()} on_edit={on_edit.clone()} /> }
+        html! {
+            <Figure
+                {sweep}
+                {theme}
+                {handover}
+                staged_chart={Some(staged_chart.clone())}
+                home={home.clone()}
+                marks={marks.clone()}
+                on_edit={on_edit.clone()}
+            />
+        }
     });
     html! { <Fetched key={step} workspace={workspace.clone()} {content} /> }
 }

@@ -14,6 +14,7 @@ use super::figure::{Blank, Figure};
 use super::step::Fetched;
 use crate::app::dom;
 use crate::app::el::{El, el};
+use crate::app::handover::Handover;
 use crate::workspace::intent::Workspace;
 
 /// Each field with its id and its label. Together they read as a sentence.
@@ -29,10 +30,10 @@ const FIELDS: [(Field, &str, &str); 7] = [
 const VALUES_HELP: &str = "Values are a list, such as 1, 2, 5, or a range with a step, such as 10..50:10. \
      Each seed repeats the runs with other random choices.";
 
-pub fn content(workspace: &Workspace, starts_from_step: bool) -> Html {
+pub fn content(workspace: &Workspace, handover: &'static Handover, starts_from_step: bool) -> Html {
     let own = workspace.clone();
     let content = Callback::from(
-        move |first: Option<Blank>| html! { <WhatIf workspace={own.clone()} {first} /> },
+        move |first: Option<Blank>| html! { <WhatIf workspace={own.clone()} {handover} {first} /> },
     );
     if starts_from_step {
         let content = content.reform(Some);
@@ -45,6 +46,7 @@ pub fn content(workspace: &Workspace, starts_from_step: bool) -> Html {
 #[derive(PartialEq, Properties)]
 struct Props {
     workspace: Workspace,
+    handover: &'static Handover,
     first: Option<Blank>,
 }
 
@@ -140,6 +142,7 @@ impl Component for WhatIf {
                 .text(format!("{} {VALUES_HELP}", self.form.help())),
         };
         let theme = ctx.props().workspace.theme;
+        let handover = ctx.props().handover;
         let on_dull = ctx.link().callback(Msg::Suggest);
         el("div")
             .class("what-if")
@@ -148,7 +151,7 @@ impl Component for WhatIf {
             .child_some(
                 self.sweep
                     .clone()
-                    .map(|sweep| html! { <Figure {sweep} {theme} {on_dull} /> }),
+                    .map(|sweep| html! { <Figure {sweep} {theme} {handover} {on_dull} /> }),
             )
             .into()
     }

@@ -37,10 +37,10 @@ use yew::prelude::*;
 
 use super::intent::{Intent, Workspace};
 use super::panel::Panel;
+use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::app::part::Part;
 use crate::app::storage::{self, Local};
-use crate::app::{dom, progress_dialog};
 use crate::content::{self, LessonRef};
 use crate::lesson_page::tools::Tools;
 pub use case::note as case_note;
@@ -49,7 +49,7 @@ use editor::Editor;
 use engine::Doing;
 use file::File;
 pub use history::dialog as history_dialog;
-pub use kept::debug;
+pub use kept::CodeState;
 use measures::Measures;
 pub use recording::record;
 use recording::worded;
@@ -90,11 +90,6 @@ pub fn content(props: Props) -> Html {
     html! { <Code ..props /> }
 }
 
-/// Runs the editor's text, as its own button does.
-pub fn run() {
-    kept::run();
-}
-
 /// The run, and the lesson with its programs.
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -106,10 +101,13 @@ pub struct Props {
     pub layout: Layout,
     /// The test's case that is on the stage.
     pub case: Option<TestCase>,
+    /// The state that outlives the editor.
+    pub code_state: &'static CodeState,
 }
 
 /// The editor with its buttons.
 struct Code {
+    code_state: &'static CodeState,
     file: File,
     /// Whether an exercise's editor is showing `protocol.py` instead of the learner's text.
     reads_protocol: bool,
@@ -220,10 +218,11 @@ impl Component for Code {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
+        let code_state = ctx.props().code_state;
         let doing = engine::watch(link.callback(Msg::Doing));
-        kept::watch(link.callback(|()| Msg::Came));
-        kept::on_run(link.callback(|()| Msg::Run));
-        kept::on_debug(link.callback(|evidence| Msg::Debug(Some(evidence))));
+        code_state.on_outcome(link.callback(|()| Msg::Came));
+        code_state.on_run(link.callback(|()| Msg::Run));
+        code_state.on_debug(link.callback(|evidence| Msg::Debug(Some(evidence))));
         let Props {
             workspace,
             lesson,
@@ -238,8 +237,8 @@ impl Component for Code {
             Layout::Column | Layout::Workspace | Layout::Closed => 0,
         };
         let load = link.callback(|()| Msg::LoadEditor);
-        kept::brought(&running);
-        let offered = kept::take_offer();
+        code_state.note_running(&running);
+        let offered = code_state.take_initial_text();
         let file = (workspace.player)
             .read(|session| File::of(lesson, session, offered.as_ref().unwrap_or(&running)));
         let step = workspace.player.read(Session::step_index);
@@ -247,12 +246,13 @@ impl Component for Code {
         let resumed = unrun::text(&file, step, &running).filter(|text| *text != first);
         let is_resumed = offered.is_none() && resumed.is_some() && file.takes(&running);
         let text = offered.or(resumed).unwrap_or(first);
-        let last = kept::last().for_text(&text);
+        let last = code_state.last().for_text(&text);
         let has_failed = last.fault.is_some();
         if designs::are_kept(&workspace.player) {
             link.send_message(Msg::Measure(measures::Msg::Design(None)));
         }
         Self {
+            code_state,
             ran: if has_failed {
                 text.clone()
             } else {
@@ -297,7 +297,7 @@ impl Component for Code {
         let Props {
             workspace, lesson, ..
         } = ctx.props();
-        let is_brought = kept::brought(&running) && running != self.text;
+        let is_brought = self.code_state.note_running(&running) && running != self.text;
         let step = workspace.player.read(Session::step_index);
         let has_moved = std::mem::replace(&mut self.step, step) != step;
         let file = (workspace.player).read(|session| File::of(lesson, session, &running));
@@ -544,7 +544,7 @@ impl Component for Code {
             Msg::Came => {
                 // The measurements belong to another program.
                 self.measures.forget();
-                self.last = kept::last().for_text(&self.text);
+                self.last = self.code_state.last().for_text(&self.text);
                 if let design @ Some(_) = self.last.design.take() {
                     let msg = measures::Msg::Design(design);
                     self.measures.update(msg, workspace, ctx.link());
@@ -616,7 +616,7 @@ impl Component for Code {
         // An editor in the column may be reopened. In any other layout, being destroyed means that
         // the learner has left the lesson.
         if ctx.props().layout != Layout::Column {
-            kept::forget_last();
+            self.code_state.forget_last();
         }
     }
 }
@@ -639,7 +639,7 @@ impl Code {
             return;
         }
         if !self.file.is_protocol {
-            kept::attempt(&self.text);
+            self.code_state.note_attempt(&self.text);
         }
         self.awaits_run = true;
         if with_tests {
@@ -647,12 +647,12 @@ impl Code {
         }
         if has_raised {
             // An edit that was undone may have cleared the error, so it is reported again.
-            kept::raised_again();
+            self.code_state.repeat_staged_error();
         } else if is_same && !is_exercise {
             let words = "This program has already run. Edit it, or press Solution.";
-            kept::came(kept::Last::said(words));
+            self.code_state.report(kept::Last::said(words));
         } else if is_same && self.last.fault.is_some() {
-            kept::came(kept::Last::default());
+            self.code_state.report(kept::Last::default());
         }
         workspace.intend(Intent::Code(self.text.clone()));
     }
@@ -673,7 +673,7 @@ impl Code {
     fn open_restored(&self, ctx: &Context<Self>) {
         if self.exercise(ctx).is_some()
             && !ctx.props().workspace.presenting
-            && progress_dialog::take_restored(&self.file.key())
+            && self.code_state.take_restored(&self.file.key())
             && self.file.is_given(&self.text)
             && let Some(own) = Some(self.file.written()).filter(|own| !own.is_empty())
         {

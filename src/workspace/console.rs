@@ -1,7 +1,5 @@
 //! *Terminal*: a terminal for the run.
 
-use std::cell::RefCell;
-
 use faultline_reader::console::{Completion, Console, Entry};
 use faultline_session::{MAX_END, Session};
 use faultline_sharing::Address;
@@ -14,31 +12,28 @@ use super::panel::{self, Panel};
 use super::player::Player;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
+use crate::app::handover::Handover;
 use crate::content::course;
 
 /// The id of the input field.
 const FIELD: &str = "console-line";
 
-thread_local! {
-    /// The terminal while its panel is not on the page.
-    static KEPT: RefCell<Option<(Owner, Console)>> = const { RefCell::new(None) };
-}
-
 /// The page on which a kept terminal reappears.
-enum Owner {
+pub enum Owner {
     Page(Player),
     /// The lesson or playground that the terminal is opening.
     NextPage,
 }
 
 /// The panel's content.
-pub fn content(workspace: &Workspace) -> Html {
-    html! { <Content workspace={workspace.clone()} /> }
+pub fn content(workspace: &Workspace, handover: &'static Handover) -> Html {
+    html! { <Content workspace={workspace.clone()} {handover} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     workspace: Workspace,
+    handover: &'static Handover,
 }
 
 enum Msg {
@@ -70,7 +65,7 @@ impl Component for Content {
 
     fn create(ctx: &Context<Self>) -> Self {
         let player = &ctx.props().workspace.player;
-        let console = match KEPT.take() {
+        let console = match ctx.props().handover.terminal.take() {
             Some((Owner::NextPage, console)) => console,
             Some((Owner::Page(owner), console)) if owner == *player => console,
             _ => Console::default(),
@@ -96,7 +91,8 @@ impl Component for Content {
     fn destroy(&mut self, ctx: &Context<Self>) {
         if !self.is_leaving {
             let owner = Owner::Page(ctx.props().workspace.player.clone());
-            KEPT.set(Some((owner, std::mem::take(&mut self.console))));
+            let console = std::mem::take(&mut self.console);
+            ctx.props().handover.terminal.set(Some((owner, console)));
         }
     }
 
@@ -225,9 +221,11 @@ impl Content {
         }
         let last = self.console.entries().last();
         if let Some(slug) = last.and_then(|entry| entry.lesson.clone()) {
-            KEPT.set(Some((Owner::NextPage, std::mem::take(&mut self.console))));
+            let handover = ctx.props().handover;
+            let console = std::mem::take(&mut self.console);
+            handover.terminal.set(Some((Owner::NextPage, console)));
             self.is_leaving = true;
-            panel::request(Panel::Terminal);
+            handover.panel.set(Some(Panel::Terminal));
             dom::go(&Address::lesson(&slug).to_string());
             return false;
         }

@@ -1,7 +1,5 @@
 //! Which tools and which panel a lesson opens with.
 
-use std::cell::Cell;
-
 pub use faultline_page::panel::{Panel, Tab};
 
 use crate::app::storage;
@@ -10,20 +8,6 @@ use crate::app::storage;
 const PINNED: &str = "faultline.door";
 /// The storage key for whether the tools are "shown" or "hidden".
 const TOOLS: &str = "faultline.tools";
-
-thread_local! {
-    static REQUESTED: Cell<Option<Panel>> = const { Cell::new(None) };
-}
-
-/// Has the next lesson open with this panel.
-pub fn request(panel: Panel) {
-    REQUESTED.set(Some(panel));
-}
-
-/// Takes the panel that the previous lesson asked this one to open with.
-pub fn take_requested() -> Option<Panel> {
-    REQUESTED.take()
-}
 
 /// The panel that the reader has pinned open.
 pub fn pinned() -> Option<Panel> {

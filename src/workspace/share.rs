@@ -25,9 +25,11 @@ use super::frames::{Frames, within};
 use super::intent::Workspace;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
+use crate::app::handover::Handover;
 use crate::content::{LessonRef, copy};
 use crate::editor;
-use crate::lesson_page::remote;
+use crate::lesson_page::remote::StateReader;
+use crate::sweep::StagedChart;
 
 pub use open::open;
 
@@ -46,15 +48,25 @@ const UPDATE_EVERY_MS: f64 = 200.0;
 const EVERY: &str = "100ms";
 
 /// The dialog's contents.
-pub fn content(workspace: &Workspace, lesson: LessonRef, stage: Subject) -> Html {
-    html! { <Share workspace={workspace.clone()} {lesson} {stage} /> }
+pub fn content(props: Props) -> Html {
+    html! { <Share ..props /> }
 }
 
+/// Properties of the dialog.
 #[derive(PartialEq, Properties)]
-struct Props {
-    workspace: Workspace,
-    lesson: LessonRef,
-    stage: Subject,
+pub struct Props {
+    /// The run.
+    pub workspace: Workspace,
+    /// The lesson.
+    pub lesson: LessonRef,
+    /// The subject shown on the stage.
+    pub stage: Subject,
+    /// The sweep's chart that is on the stage, if any.
+    pub staged_chart: StagedChart,
+    /// The lesson's state, from which the editor starts.
+    pub state: StateReader,
+    /// Passes a captured moment or an opened file to the next page.
+    pub handover: &'static Handover,
 }
 
 /// A file that can be saved.
@@ -330,7 +342,7 @@ impl Component for Share {
             Msg::Open(None) => return false,
             Msg::Open(Some(file)) => {
                 let said = link.callback(|why| Msg::Said(Err(why)));
-                open(file, said);
+                open(file, ctx.props().handover, said);
                 return false;
             }
         }
@@ -374,7 +386,7 @@ impl Component for Share {
             .class("share")
             .children(link)
             .child(foot)
-            .child(own_steps(lesson))
+            .child(own_steps(ctx.props()))
             .child_some(frame)
             .child(self.files(ctx))
             .child(self.opener(ctx))
@@ -383,7 +395,8 @@ impl Component for Share {
 }
 
 /// The ways from this run into the editor.
-fn own_steps(lesson: &LessonRef) -> El {
+fn own_steps(props: &Props) -> El {
+    let lesson = &props.lesson;
     let (title, words) = if lesson.is_in_course() && lesson.0.story.is_none() {
         (
             "Make it your own",
@@ -395,15 +408,19 @@ fn own_steps(lesson: &LessonRef) -> El {
             "A story is your own guided tour of a run, with a step for each moment that you add.",
         )
     };
-    let edit = Callback::from(|_| {
-        if let Some(address) = remote::read(editor::address_for) {
+    let state = props.state.clone();
+    let handover = props.handover;
+    let add_moment = Callback::from(move |_| editor::add_moment(&state, handover));
+    let state = props.state.clone();
+    let edit = Callback::from(move |_| {
+        if let Some(address) = state.read(editor::address_for) {
             dom::go(&address);
         }
     });
     let buttons = [
         button_of("btn", "Add this moment as a step")
             .id("add-moment")
-            .on_click(Callback::from(|_| editor::add_moment())),
+            .on_click(add_moment),
         button_of("btn", "Open the editor").on_click(edit),
     ];
     part(title, "own-steps-title")
@@ -530,7 +547,7 @@ impl Share {
                 .child(el("div").child(row).child(words))
         };
         let mut files = FILES;
-        if crate::sweep::is_staged() {
+        if ctx.props().staged_chart.is_present() {
             files[0] = CHART_IMAGES;
         } else if ctx.props().workspace.player.read(Session::system).name == "studio" {
             files[0] = DESIGN_IMAGES;
@@ -669,7 +686,8 @@ impl Share {
             let format = match kind {
                 Kind::ChartSvg => {
                     let name = download::name(session, &what, "svg");
-                    return saved(picture::chart(&name), name).map(Some);
+                    let is_saved = picture::chart(&ctx.props().staged_chart, &name);
+                    return saved(is_saved, name).map(Some);
                 }
                 Kind::ClusterSvg | Kind::Svg => {
                     let name = download::name(session, &what, "svg");

@@ -45,7 +45,10 @@ pub fn Topics(Props { site }: &Props) -> Html {
     let cards = el("ul")
         .class("link-cards")
         .children(topics.iter().map(topic))
-        .child(mix(&choosing::mix(topics, &journey::of(&site.progress))));
+        .child(mix(&choosing::mix(
+            topics,
+            &journey::of(&site.progress, site.chosen_path),
+        )));
     page("practice", LEDE).child(cards).into()
 }
 

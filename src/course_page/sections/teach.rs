@@ -11,7 +11,7 @@ use super::card::{card, drawing, page, shelf};
 use crate::app::el::{El, el};
 use crate::app::{Site, dom};
 use crate::content::{course, roadmap};
-use crate::{editor, lesson_page};
+use crate::editor;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -75,8 +75,9 @@ fn actions(site: &Site, lesson: &Lesson) -> El {
         dom::enter_full_screen();
         on_project.emit(true);
     }));
+    let handover = site.handover;
     let host = button("host-room", &address, "Open a room")
-        .on_click(in_this_tab(lesson_page::request_room));
+        .on_click(in_this_tab(move || handover.opens_room.set(true)));
     let join = button("join-room", "join/", "Join a room");
     let edit = button(
         "edit-lesson",

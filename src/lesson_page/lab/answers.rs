@@ -1,16 +1,14 @@
 //! The answers to a lab's questions, as the objects that `static/live/lab/types.d.ts` describes.
 
-use std::rc::Weak;
-
 use faultline_page::LessonState;
 use faultline_page::lab::{ENDING, Failure, SentRun, Snapshot, Task, own_text};
 use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Event;
 
-use super::OPEN;
 use crate::app::{outline, results};
 use crate::content::{LessonEntry, LessonRef, Whole, whole};
+use crate::lesson_page::remote;
 
 const UNLOADED: &str = "The lesson did not load. Check your connection.";
 
@@ -29,7 +27,7 @@ pub async fn reply(question: Event) {
             })
             .await
         }
-        "run" => with_page(run).unwrap_or_else(|| Err("No run is open.".to_owned())),
+        "run" => remote::read(run).unwrap_or_else(|| Err("No run is open.".to_owned())),
         _ => Ok(snapshot()),
     };
     let (callback, value) = match answer {
@@ -39,11 +37,6 @@ pub async fn reply(question: Event) {
     let _ = field(callback)
         .unchecked_into::<Function>()
         .call1(&JsValue::NULL, &value);
-}
-
-fn with_page<T>(read: fn(&LessonState) -> T) -> Option<T> {
-    OPEN.with_borrow(Weak::upgrade)
-        .map(|page| read(&page.borrow()))
 }
 
 fn object(fields: &[(&str, JsValue)]) -> JsValue {
@@ -71,7 +64,7 @@ fn snapshot() -> JsValue {
             ("failure", task.failure.map_or(JsValue::NULL, failure)),
         ])
     };
-    let snapshot = with_page(|page| {
+    let snapshot = remote::read(|page| {
         let result = results::goal(&page.lesson().slug, page.session().step_id());
         Snapshot::of(page, result.as_ref())
     });

@@ -217,7 +217,7 @@ async fn draw(
         let topic = topic(lesson)?;
         Ok::<_, Trouble>((topic, topic.kind(id).ok_or(Trouble::Unknown)?))
     };
-    let finished = choosing::mix(topics, &journey::of(&site.progress));
+    let finished = choosing::mix(topics, &journey::of(&site.progress, site.chosen_path));
     // Ignore an empty mix, as when a learner who has finished nothing opens somebody else's link.
     let mix_if =
         |is_mixed: bool| Some(finished.clone()).filter(|mix| is_mixed && !mix.topics().is_empty());
@@ -276,7 +276,7 @@ fn guest(
         };
         let title = lesson.0.title.clone();
         let opened = ((lesson, Extras::default()), session, Vec::new());
-        page.open(ctx, Ok(opened), Some(activity));
+        page.open(ctx, opened, Some(activity));
         dom::set_title(&title);
         // A phone's keyboard would cover the picture, and a presenter needs the letter keys.
         if takes_typing && !ctx.props().site.room && !dom::matches("(pointer: coarse)") {

@@ -6,18 +6,19 @@ use faultline_page::studio::Studio;
 use faultline_page::studio::library::Storage;
 use faultline_session::Session;
 use faultline_storage::Store;
+use web_sys::File;
 use yew::html::Scope;
 
+use super::designs;
 use super::screen::StudioView;
 use super::sender::Sender;
-use super::{DROPPED, designs};
 use crate::app::dom;
 use crate::app::storage::Local;
 use crate::lesson_page::LessonPage;
 use crate::lesson_page::view::LoadedActivity;
 
-pub fn start(session: &Session, page: &Scope<LessonPage>) -> LoadedActivity {
-    if let Some(file) = DROPPED.take() {
+pub fn start(session: &Session, page: &Scope<LessonPage>, file: Option<File>) -> LoadedActivity {
+    if let Some(file) = file {
         designs::open_file(file, Sender(page.clone()));
     }
     LoadedActivity {

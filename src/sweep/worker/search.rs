@@ -21,6 +21,7 @@ lazy! { design_search:
 /// Makes the next batch of runs. Each search has a worker of its own.
 fn advance(request: ExploreRequest) -> Result<Findings, String> {
     thread_local! {
+        /// The worker's one search, which must last from one message to the next.
         static SEARCH: RefCell<Option<DesignSearch>> = const { RefCell::new(None) };
     }
     let mut search = match SEARCH.take() {

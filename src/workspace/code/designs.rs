@@ -8,6 +8,7 @@ use faultline_systems::SystemInfo;
 use faultline_systems::text::grouped;
 use yew::Callback;
 
+use super::CodeState;
 use crate::app::el::{El, button_of, el};
 use crate::app::storage::{self, Local};
 use crate::workspace::player::Player;
@@ -43,11 +44,11 @@ pub fn are_kept(player: &Player) -> bool {
 }
 
 /// The design of a run that has just been recorded, if it was the reader who asked for that run.
-pub fn of_run(player: &Player, figures: Vec<f64>) -> Option<Design> {
+pub fn of_run(player: &Player, code_state: &CodeState, figures: Vec<f64>) -> Option<Design> {
     let code = player.read(|session| session.code().to_owned());
     let is_compared =
         !figures.is_empty() && (!is_judged(player.read(Session::system)) || are_kept(player));
-    (super::kept::take_attempt(&code) && is_compared).then_some(Design { code, figures })
+    (code_state.take_attempt(&code) && is_compared).then_some(Design { code, figures })
 }
 
 /// The lesson's designs on this device, after adding a new one.

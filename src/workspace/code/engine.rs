@@ -78,6 +78,7 @@ struct Client {
 }
 
 thread_local! {
+    /// The client of the engine's worker. It is global because all lessons share that worker.
     static CLIENT: RefCell<Client> = RefCell::default();
 }
 

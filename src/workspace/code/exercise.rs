@@ -7,7 +7,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::fields::{field, text};
-use super::{Code, Msg, case, editor, kept, tabs};
+use super::{Code, Msg, case, editor, tabs};
 use crate::app::dom;
 use crate::content;
 use crate::workspace::intent::{Intent, Tested};
@@ -52,6 +52,7 @@ impl Code {
         let workspace = ctx.props().workspace.clone();
         let lesson = ctx.props().lesson.clone();
         let link = ctx.link().clone();
+        let code_state = self.code_state;
         spawn_local(async move {
             let failure = field(&test, "failure");
             let Ok(Some(run)) = content::run_in(&text(&failure, "link"), &lesson.0).await else {
@@ -59,7 +60,7 @@ impl Code {
             };
             // Mark the tested program as seen, so that it does not replace any edits made since the
             // test.
-            kept::brought(&run.code);
+            code_state.note_running(&run.code);
             let case = TestCase {
                 scenario: text(&test, "scenario"),
                 title: text(&test, "title"),

@@ -48,126 +48,153 @@ impl Last {
     }
 }
 
-thread_local! {
-    static LAST: RefCell<Last> = RefCell::default();
+/// The state that the code editor shares with the recorder and the lesson's page.
+///
+/// The root component creates this, because it outlives an editor, and some of it a lesson.
+#[derive(Default)]
+pub struct CodeState {
+    last: RefCell<Last>,
     /// The error at which the run on the stage ends, which later errors do not replace.
-    static RAISED: RefCell<Last> = RefCell::default();
-    static WATCHER: RefCell<Callback<()>> = RefCell::new(Callback::noop());
-    static RUN: RefCell<Callback<()>> = RefCell::new(Callback::noop());
-    static DEBUG: RefCell<Callback<Evidence>> = RefCell::new(Callback::noop());
-    static ATTEMPTED: Cell<bool> = const { Cell::new(false) };
+    staged_error: RefCell<Last>,
+    on_outcome: RefCell<Callback<()>>,
+    on_run: RefCell<Callback<()>>,
+    on_debug: RefCell<Callback<Evidence>>,
+    has_attempted: Cell<bool>,
     /// The program that the reader asked to run.
-    static ASKED: RefCell<String> = RefCell::default();
+    attempted_code: RefCell<String>,
     /// The program that was running when the editor last checked.
-    static SEEN: RefCell<String> = RefCell::default();
+    running_code: RefCell<String>,
     /// The step at which a link's program raised an error, and the program that runs instead.
-    static STAND_IN: RefCell<Option<(usize, String)>> = RefCell::default();
-    /// A text to show first, which does not run.
-    static OFFERED: RefCell<Option<String>> = RefCell::default();
+    stand_in: RefCell<Option<(usize, String)>>,
+    /// A text for the editor to open with, which does not run.
+    initial_text: RefCell<Option<String>>,
+    /// The lessons whose programs a backup has restored, and no editor has shown yet.
+    restored_lessons: RefCell<Vec<&'static str>>,
 }
 
-/// How the last run went.
-pub fn last() -> Last {
-    LAST.with_borrow(Clone::clone)
+/// Compares by identity, so that a change of contents renders nothing again.
+impl PartialEq for CodeState {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
 }
 
-/// Keeps the last run's outcome from appearing in the next lesson.
-pub fn forget_last() {
-    LAST.take();
-    STAND_IN.take();
-    OFFERED.take();
-}
+impl CodeState {
+    /// How the last run went.
+    pub fn last(&self) -> Last {
+        self.last.borrow().clone()
+    }
 
-/// Stores a run's outcome, and notifies the watcher.
-pub fn came(last: Last) {
-    LAST.set(last);
-    STAND_IN.take();
-    let watcher = WATCHER.with_borrow(Clone::clone);
-    watcher.emit(());
-}
+    /// Keeps the last run's outcome from appearing in the next lesson.
+    pub fn forget_last(&self) {
+        self.last.take();
+        self.stand_in.take();
+        self.initial_text.take();
+    }
 
-/// Stores the outcome of a run that ended in an error, and is shown on the stage up to that error.
-pub fn raised(last: Last) {
-    RAISED.set(last);
-    raised_again();
-}
+    /// Stores a run's outcome, and notifies the editor.
+    pub fn report(&self, last: Last) {
+        *self.last.borrow_mut() = last;
+        self.stand_in.take();
+        let on_outcome = self.on_outcome.borrow().clone();
+        on_outcome.emit(());
+    }
 
-/// Reports the stored error again, because the same run has been requested again.
-pub fn raised_again() {
-    came(RAISED.with_borrow(Clone::clone));
-}
+    /// Reports a run that ended in an error, and is shown on the stage up to that error.
+    pub fn report_staged_error(&self, last: Last) {
+        *self.staged_error.borrow_mut() = last;
+        self.repeat_staged_error();
+    }
 
-/// Sets the callback that is called whenever a run ends.
-pub fn watch(notify: Callback<()>) {
-    WATCHER.set(notify);
-}
+    /// Reports the stored error again, because the same run has been requested again.
+    pub fn repeat_staged_error(&self) {
+        let last = self.staged_error.borrow().clone();
+        self.report(last);
+    }
 
-/// Sets the callback that runs the editor's text.
-pub fn on_run(run: Callback<()>) {
-    RUN.set(run);
-}
+    /// Sets the callback that is called whenever a run ends.
+    pub fn on_outcome(&self, notify: Callback<()>) {
+        *self.on_outcome.borrow_mut() = notify;
+    }
 
-/// Asks the editor to run its text.
-pub fn run() {
-    let run = RUN.with_borrow(Clone::clone);
-    run.emit(());
-}
+    /// Sets the callback that runs the editor's text.
+    pub fn on_run(&self, run: Callback<()>) {
+        *self.on_run.borrow_mut() = run;
+    }
 
-/// Sets the callback that opens the editor's debugger.
-pub fn on_debug(debug: Callback<Evidence>) {
-    DEBUG.set(debug);
-}
+    /// Asks the editor to run its text, as its own button does.
+    pub fn run(&self) {
+        let run = self.on_run.borrow().clone();
+        run.emit(());
+    }
 
-/// Asks the editor to open its debugger on a failure.
-pub fn debug(evidence: Evidence) {
-    let debug = DEBUG.with_borrow(Clone::clone);
-    debug.emit(evidence);
-}
+    /// Sets the callback that opens the editor's debugger.
+    pub fn on_debug(&self, debug: Callback<Evidence>) {
+        *self.on_debug.borrow_mut() = debug;
+    }
 
-/// The reader has run a program of their own.
-pub fn attempt(text: &str) {
-    ATTEMPTED.set(true);
-    STAND_IN.take();
-    ASKED.set(text.to_owned());
-}
+    /// Asks the editor to open its debugger on a failure.
+    pub fn debug(&self, evidence: Evidence) {
+        let debug = self.on_debug.borrow().clone();
+        debug.emit(evidence);
+    }
 
-/// Whether the reader, rather than a button of the lesson, ran this program. Clears the record.
-pub fn take_attempt(text: &str) -> bool {
-    ASKED.take() == text
-}
+    /// Records that the reader has run a program of their own.
+    pub fn note_attempt(&self, text: &str) {
+        self.has_attempted.set(true);
+        self.stand_in.take();
+        self.attempted_code.replace(text.to_owned());
+    }
 
-/// Whether the reader has run a program of their own.
-pub fn attempted() -> bool {
-    ATTEMPTED.get()
-}
+    /// Whether the reader, rather than a button of the lesson, ran this program. Clears the record.
+    pub fn take_attempt(&self, text: &str) -> bool {
+        self.attempted_code.take() == text
+    }
 
-/// Stores a text that failed, for the editor to show first.
-pub fn offer(text: String) {
-    OFFERED.set(Some(text));
-}
+    /// Whether the reader has run a program of their own.
+    pub fn has_attempted(&self) -> bool {
+        self.has_attempted.get()
+    }
 
-/// Whether the running program has changed since the last call.
-pub fn brought(running: &str) -> bool {
-    SEEN.with_borrow_mut(|seen| {
-        let other = seen != running;
-        if other {
-            running.clone_into(seen);
+    /// Stores a text that failed, for the next editor to open with.
+    pub fn set_initial_text(&self, text: String) {
+        *self.initial_text.borrow_mut() = Some(text);
+    }
+
+    /// Takes the text that the editor is to open with, if there is one.
+    pub fn take_initial_text(&self) -> Option<String> {
+        self.initial_text.take()
+    }
+
+    /// Records the running program, and returns whether it has changed since the last call.
+    pub fn note_running(&self, code: &str) -> bool {
+        let mut previous = self.running_code.borrow_mut();
+        let has_changed = *previous != code;
+        if has_changed {
+            *previous = code.to_owned();
         }
-        other
-    })
-}
+        has_changed
+    }
 
-/// Takes the text that was offered.
-pub fn take_offer() -> Option<String> {
-    OFFERED.take()
-}
+    /// Records that a program only stands in for one whose error is being shown.
+    pub fn note_stand_in(&self, step: usize, code: String) {
+        *self.stand_in.borrow_mut() = Some((step, code));
+    }
 
-/// Notes that a program only stands in for one whose error is being shown.
-pub fn stand_in(step: usize, code: String) {
-    STAND_IN.set(Some((step, code)));
-}
+    /// Whether `code` is the stand-in, whose success must not replace the error being shown.
+    pub fn is_stand_in(&self, step: usize, code: &str) -> bool {
+        let stand_in = self.stand_in.borrow();
+        matches!(&*stand_in, Some((at, text)) if *at == step && text == code)
+    }
 
-/// Whether `code` is the stand-in program, whose success must not replace the error being shown.
-pub fn is_stand_in(step: usize, code: &str) -> bool {
-    STAND_IN.with_borrow(|known| matches!(known, Some((at, text)) if *at == step && text == code))
+    /// Records the slugs of the lessons whose programs a backup has just restored.
+    pub fn note_restored(&self, slugs: Vec<&'static str>) {
+        *self.restored_lessons.borrow_mut() = slugs;
+    }
+
+    /// Whether a backup has just restored a lesson's program. Returns true only once per restore.
+    pub fn take_restored(&self, slug: &str) -> bool {
+        let mut slugs = self.restored_lessons.borrow_mut();
+        slugs.extract_if(.., |restored| *restored == slug).count() > 0
+    }
 }

@@ -11,7 +11,7 @@ use faultline_systems::text::counted;
 use yew::Callback;
 
 use super::engine::{self, Outcome};
-use super::{designs, kept};
+use super::{CodeState, designs, kept};
 use crate::app::dom;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::player::Player;
@@ -20,12 +20,14 @@ use crate::workspace::player::Player;
 const STOPPED: &str = "Stopped. Your code is unchanged.";
 
 thread_local! {
+    /// Whether no run has been recorded yet. It is global because the warm-up that it triggers is
+    /// needed only once per page load.
     static IS_FIRST: Cell<bool> = const { Cell::new(true) };
 }
 
 /// Has the engine record the run if necessary, and then plays it. A run that fails is played up to
 /// its error if possible; otherwise the change that caused it is undone.
-pub fn record(workspace: &Workspace) {
+pub fn record(workspace: &Workspace, code_state: &'static CodeState) {
     let player = &workspace.player;
     engine::follow(player.read(Session::opens_at).as_nanos());
     let Some(recording) = player.read(Session::wanted_recording) else {
@@ -40,12 +42,12 @@ pub fn record(workspace: &Workspace) {
         let still = player.read(Session::wanted_recording);
         if still.as_ref() != Some(&wanted) {
             if outcome == Outcome::Stopped {
-                kept::came(kept::Last::said(STOPPED));
+                code_state.report(kept::Last::said(STOPPED));
             }
             // The run has changed since, and has a recording of its own.
             return;
         }
-        finish(&player, &on_intent, outcome);
+        finish(&player, code_state, &on_intent, outcome);
     });
     engine::record(recording, notify);
     if IS_FIRST.replace(false)
@@ -72,7 +74,7 @@ fn opening_copy(session: &Session) -> Option<(Session, Time)> {
     Some((copy.ok()?, until))
 }
 
-fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
+fn finish(player: &Player, code_state: &CodeState, on_intent: &Callback<Intent>, outcome: Outcome) {
     match outcome {
         Outcome::Recorded(recorded, took_ms) => {
             let steps: u64 = recorded.panes.iter().map(|pane| pane.steps).sum();
@@ -82,7 +84,7 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
                 fault: None,
                 failed_code: None,
                 unstaged: None,
-                design: designs::of_run(player, figures.unwrap_or_default()),
+                design: designs::of_run(player, code_state, figures.unwrap_or_default()),
                 said: match steps {
                     0 => format!("Ran in {}.", span(took_ms)),
                     _ => format!(
@@ -96,12 +98,12 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
             if let Err(error) = player.change(|session| session.play(recorded)) {
                 on_intent.emit(Intent::Refuse(error.to_string()));
             }
-            if player.read(|session| kept::is_stand_in(session.step_index(), session.code())) {
+            if player.read(|session| code_state.is_stand_in(session.step_index(), session.code())) {
                 return;
             }
-            kept::came(last);
+            code_state.report(last);
             if let Some(said) = player.read(unasked) {
-                kept::came(kept::Last::said(&said));
+                code_state.report(kept::Last::said(&said));
             }
         }
         Outcome::Raised(fault, recorded) if player.read(Session::can_end_early) => {
@@ -110,7 +112,7 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
                 on_intent.emit(Intent::Refuse(error.to_string()));
             }
             let last = failure(player, fault);
-            kept::raised(last.clone());
+            code_state.report_staged_error(last.clone());
             report_failure(on_intent, last.said);
         }
         Outcome::Fault(fault) | Outcome::Raised(fault, _) => {
@@ -120,21 +122,21 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
                 unstaged: player.read(Session::wanted_recording).filter(|_| has_run),
                 ..failure(player, fault)
             };
-            kept::came(last.clone());
-            give_up(player, on_intent, last.said);
+            code_state.report(last.clone());
+            give_up(player, code_state, on_intent, last.said);
         }
         Outcome::Stopped => {
-            kept::came(kept::Last::said(STOPPED));
-            give_up(player, on_intent, String::new());
+            code_state.report(kept::Last::said(STOPPED));
+            give_up(player, code_state, on_intent, String::new());
         }
         Outcome::Lost(why) => {
-            kept::came(kept::Last::said(&why));
+            code_state.report(kept::Last::said(&why));
             let is_protocol = player.read(Session::is_about_protocol);
             if is_protocol {
                 // An injected fault could not be recorded. Undo it, and leave the editor alone.
-                take_back(player);
+                take_back(player, code_state);
             } else {
-                give_up(player, on_intent, why.clone());
+                give_up(player, code_state, on_intent, why.clone());
             }
             if is_protocol || player.read(Session::needs_recording) {
                 on_intent.emit(Intent::Refuse(why));
@@ -174,8 +176,8 @@ fn unasked(session: &Session) -> Option<String> {
 ///
 /// A link's failing program has no earlier state, so the lesson's own program runs instead, and the
 /// link's stays in the editor.
-fn give_up(player: &Player, on_intent: &Callback<Intent>, said: String) {
-    if !take_back(player) {
+fn give_up(player: &Player, code_state: &CodeState, on_intent: &Callback<Intent>, said: String) {
+    if !take_back(player, code_state) {
         let starter = player.read(|session| {
             if session.is_about_protocol() {
                 session.system().source().to_owned()
@@ -184,12 +186,14 @@ fn give_up(player: &Player, on_intent: &Callback<Intent>, said: String) {
                 code.map(|code| code.starter.clone()).unwrap_or_default()
             }
         });
-        kept::offer(player.read(|session| session.code().to_owned()));
-        kept::brought(&starter);
+        code_state.set_initial_text(player.read(|session| session.code().to_owned()));
+        code_state.note_running(&starter);
         if let Err(error) = player.change(|session| session.set_code(&starter)) {
             on_intent.emit(Intent::Refuse(error.to_string()));
-        } else if kept::last().fault.is_some() {
-            player.read(|session| kept::stand_in(session.step_index(), session.code().to_owned()));
+        } else if code_state.last().fault.is_some() {
+            player.read(|session| {
+                code_state.note_stand_in(session.step_index(), session.code().to_owned())
+            });
             on_intent.emit(Intent::StandIn);
         }
     }
@@ -206,11 +210,11 @@ fn report_failure(on_intent: &Callback<Intent>, said: String) {
 }
 
 /// Undoes the last change to the run; false if there was none.
-fn take_back(player: &Player) -> bool {
+fn take_back(player: &Player, code_state: &CodeState) -> bool {
     let back = player.change(|session| {
         let back = session.take_back();
         // The text that failed stays in the editor.
-        kept::brought(session.code());
+        code_state.note_running(session.code());
         if back {
             engine::forget_failure();
         }

@@ -7,7 +7,7 @@ use faultline_session::Session;
 use yew::prelude::*;
 
 use super::editor::debugger_part;
-use super::{Code, Layout, Msg, kept};
+use super::{Code, Layout, Msg};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 
@@ -159,7 +159,7 @@ impl Code {
         let has_locals =
             self.has_failed() && fault.is_some_and(|fault| !fault.traceback.is_empty());
         // Do not trace the output if the learner has only seen the lesson's own program run.
-        let is_traced = shown == OUTPUT && (has_tabs || kept::attempted());
+        let is_traced = shown == OUTPUT && (has_tabs || self.code_state.has_attempted());
         let traced = (is_traced && (has_locals || !self.last.printed.is_empty()))
             .then(|| debugger_part("output"));
         let output = panel(ALL[2])

@@ -6,7 +6,7 @@ use faultline_systems::protocol;
 use yew::prelude::*;
 
 use super::wire::{AWAITS_BUILD, Loading};
-use super::{Code, Layout, Msg, designs, kept, measures};
+use super::{Code, Layout, Msg, designs, measures};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon;
@@ -43,13 +43,13 @@ impl Code {
         let reset = button("code-reset", "Reset", title, || Msg::Reset);
         let code = lesson.0.code.as_ref().filter(|_| !self.file.is_protocol);
         let solution = code.filter(|code| !code.solution.is_empty()).map(|_| {
-            let title = if kept::attempted() {
+            let title = if self.code_state.has_attempted() {
 "Show a working solution. Your version is kept in the history, and your progress will say that you viewed it"
 } else {
 "Run your own attempt first"
 };
             button("code-solution", "Solution", title, || Msg::Solution)
-                .flag("disabled", !kept::attempted())
+                .flag("disabled", !self.code_state.has_attempted())
         });
         let files = [
             tool("code-open", OPEN, "Open a .py file", || Msg::Open),

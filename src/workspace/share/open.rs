@@ -14,20 +14,22 @@ use web_sys::File;
 use yew::Callback;
 
 use crate::app::dom;
+use crate::app::handover::Handover;
 use crate::content::course;
-use crate::content::link::note_converted;
 use crate::lesson_page::{node_test, studio};
 
 /// How much of a file is searched for the signs of a history.
 const HEAD_BYTES: i32 = 1 << 18;
 
 /// Reads a file and goes to the run in it, or hands it to the page that can read it; says why not.
-pub fn open(file: File, refuse: Callback<String>) {
+pub fn open(file: File, handover: &'static Handover, refuse: Callback<String>) {
     spawn_local(async move {
-        match read(&file).await {
+        match read(&file, handover).await {
             Ok(address) => dom::go(&address.to_string()),
-            Err(_) if is_for_editor(&file).await => crate::editor::open_file(file, refuse).await,
-            Err(_) if is_design(&file).await => studio::open_file(file),
+            Err(_) if is_for_editor(&file).await => {
+                crate::editor::open_file(file, handover, refuse).await
+            }
+            Err(_) if is_design(&file).await => studio::open_file(file, handover),
             Err(_) if is_for_tester(&file).await => hand_to_tester(&file),
             Err(_) if is_history(&file).await => {
                 // static/history/page.js picks the file up from this property.
@@ -90,7 +92,7 @@ async fn is_history(file: &File) -> bool {
         || has("\"client\"") && has("\"op\"")
 }
 
-async fn read(file: &File) -> Result<Address, String> {
+async fn read(file: &File, handover: &Handover) -> Result<Address, String> {
     // Checked before reading, because a file such as a video would take much time and memory.
     if file.size() > MAX_FILE_BYTES as f64 {
         return Err(format!(
@@ -100,11 +102,11 @@ async fn read(file: &File) -> Result<Address, String> {
     }
     let bytes = JsFuture::from(file.array_buffer()).await;
     let bytes = bytes.map_err(|_| "the browser could not read it.")?;
-    address_in(&Uint8Array::new(&bytes).to_vec()).map_err(|why| format!("{why}."))
+    address_in(&Uint8Array::new(&bytes).to_vec(), handover).map_err(|why| format!("{why}."))
 }
 
 /// Where a run file, or a text file with a link, leads.
-fn address_in(bytes: &[u8]) -> Result<Address, Box<dyn Error>> {
+fn address_in(bytes: &[u8], handover: &Handover) -> Result<Address, Box<dyn Error>> {
     let text = decode(bytes)?;
     let (saved, is_older) = match link_in(&text) {
         Some(link) if link.contains('#') => return Ok(Address::parse(link)?),
@@ -127,7 +129,7 @@ fn address_in(bytes: &[u8]) -> Result<Address, Box<dyn Error>> {
     }
     let address = Address::of_saved(&saved, false)?;
     if is_older {
-        note_converted(&address);
+        *handover.converted_address.borrow_mut() = Some(address.clone());
     }
     Ok(address)
 }

@@ -11,6 +11,7 @@ use yew::Callback;
 
 use crate::app::dom;
 use crate::lesson_page::studio;
+use crate::sweep::StagedChart;
 use crate::workspace::canvas::Canvas;
 use crate::workspace::download::{self, File};
 use crate::workspace::intent::Workspace;
@@ -49,8 +50,8 @@ pub async fn design(
 }
 
 /// Saves the sweep's chart that is on the stage; false where the browser cannot.
-pub fn chart(name: &str) -> bool {
-    crate::sweep::staged_svg().is_some_and(|svg| {
+pub fn chart(chart: &StagedChart, name: &str) -> bool {
+    chart.svg().is_some_and(|svg| {
         let mut file = File::new();
         *file.text() = svg;
         file.save(name, "image/svg+xml")

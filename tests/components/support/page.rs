@@ -1,6 +1,6 @@
 //! The whole page, handled as a learner handles it.
 
-use faultline::app::{App, dom, theme};
+use faultline::app::{App, Props, dom, theme};
 use faultline_curriculum::Course;
 use faultline_page::clock;
 use faultline_run::Run;
@@ -62,7 +62,7 @@ impl Page {
         storage.clear().unwrap();
         storage.set_item(theme::KEY, THEME.name).unwrap();
         dom::replace_fragment(address);
-        mount::<App>(());
+        mount::<App>(Props::default());
         let page = Self {
             course,
             expected: simulate(course, run),

@@ -1,0 +1,42 @@
+//! Arguments for the next page that do not fit in its address.
+
+use std::cell::{Cell, RefCell};
+
+use faultline_reader::console::Console;
+use faultline_sharing::Address;
+use web_sys::File;
+use yew::Html;
+
+use crate::editor;
+use crate::workspace::console;
+use crate::workspace::panel::Panel;
+
+/// A page fills in a field before it navigates, and the page that opens takes the value.
+///
+/// The root component creates this, and passes it down in [`Site`](super::Site).
+#[derive(Default)]
+pub struct Handover {
+    /// Whether the next lesson opens with the live room's dialog.
+    pub opens_room: Cell<bool>,
+    /// The panel that the next lesson opens with.
+    pub panel: Cell<Option<Panel>>,
+    /// The terminal while its panel is not on the page, and the page on which it reappears.
+    pub terminal: Cell<Option<(console::Owner, Console)>>,
+    /// For a run that a chart's point opens, a notice that leads back to the chart.
+    pub way_back: Cell<Html>,
+    /// A design's file for the studio to open.
+    pub design_file: Cell<Option<File>>,
+    /// The initial content of the lesson editor.
+    pub editor_request: Cell<Option<editor::Request>>,
+    /// The address at which a file from an earlier release was last opened. The address does not
+    /// show this, because its run has been re-encoded in the current format. The value is never
+    /// taken, so that it still applies when the reader returns to the address.
+    pub converted_address: RefCell<Option<Address>>,
+}
+
+/// Compares by identity, so that a change of contents renders nothing again.
+impl PartialEq for Handover {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}

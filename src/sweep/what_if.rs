@@ -69,7 +69,9 @@ impl Component for WhatIf {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let Props { workspace, first } = ctx.props();
+        let Props {
+            workspace, first, ..
+        } = ctx.props();
         let linked = Address::sweep_in(&dom::fragment())
             .map(|code| workspace.player.read(|session| read(session, code)));
         let plan = linked

@@ -85,12 +85,12 @@ pub async fn fetch_published<T: DeserializeOwned>(file: &str) -> Result<T, Unloa
 /// Requests a file, reusing the request that `static/page/start.js` may have begun while the
 /// program loaded. Such a response can be used only once.
 fn request(file: &str) -> Promise {
-    let begun = Reflect::get(&dom::window(), &"courseFiles".into()).and_then(|files| {
+    let prefetched = Reflect::get(&dom::window(), &"courseFiles".into()).and_then(|files| {
         let response = Reflect::get(&files, &file.into())?;
         Reflect::set(&files, &file.into(), &JsValue::UNDEFINED)?;
         response.dyn_into::<Promise>()
     });
-    begun.unwrap_or_else(|_| dom::window().fetch_with_str(&address(&format!("course/{file}"))))
+    prefetched.unwrap_or_else(|_| dom::window().fetch_with_str(&address(&format!("course/{file}"))))
 }
 
 /// Reads a file as raw bytes, without decoding it.
@@ -205,7 +205,7 @@ macro_rules! load_system {
 }
 faultline_systems::each_system!(load_system);
 
-/// Loads the system of a name, ready for any run.
+/// Loads the system with this name, including any code that a lesson may defer.
 ///
 /// # Errors
 /// It did not load.
@@ -264,11 +264,11 @@ pub async fn open(
         ),
         None => (lesson, extras),
     };
-    let only = Course::of(Lesson::clone(&lesson.0));
+    let course = Course::of(Lesson::clone(&lesson.0));
     let SavedRun { run, fingerprint } =
         run.unwrap_or_else(|| first_run(&lesson.0, &extras.goals, &dom::fragment()).into());
     warm_up::parameters(system, &run).await;
-    let mut session = Session::open_among(&[system], &only, run)?;
+    let mut session = Session::open_among(&[system], &course, run)?;
     warm_up::settle(&mut session).await;
     expected.extend(expectation(&session, fingerprint, is_older || is_converted));
     Ok(((lesson, extras), session, expected))
@@ -280,9 +280,11 @@ pub async fn open(
 /// The link decoders did not load. A link that they cannot read gives no run.
 pub async fn run_in(link: &str, lesson: &Lesson) -> Result<Option<Run>, Unloaded> {
     let read = link::load().await?.read;
-    let held = Address::parse(link).ok();
-    let held = held.and_then(|address| read(&address, lesson).ok());
-    Ok(held.and_then(|held| held.run).map(|saved| saved.run))
+    let address = Address::parse(link).ok();
+    let contents = address.and_then(|address| read(&address, lesson).ok());
+    Ok(contents
+        .and_then(|contents| contents.run)
+        .map(|saved| saved.run))
 }
 
 /// Loads the whole lesson, its system and, if the address needs them, the link decoders.
@@ -341,16 +343,16 @@ pub type Whole = (LessonRef, Extras);
 pub(crate) async fn whole(entry: &Lesson) -> Result<Whole, Unloaded> {
     thread_local! {
         /// A cache of the lessons that have been downloaded.
-        static WHOLE: RefCell<Vec<Whole>> = const { RefCell::new(Vec::new()) };
+        static CACHE: RefCell<Vec<Whole>> = const { RefCell::new(Vec::new()) };
     }
-    let is_wanted = |(lesson, _): &&Whole| lesson.0.slug == entry.slug;
-    let known = || WHOLE.with_borrow(|whole| whole.iter().find(is_wanted).cloned());
-    if let Some(lesson) = known() {
+    let is_match = |(lesson, _): &&Whole| lesson.0.slug == entry.slug;
+    let cached = || CACHE.with_borrow(|cache| cache.iter().find(is_match).cloned());
+    if let Some(lesson) = cached() {
         return Ok(lesson);
     }
     let (lesson, extras) = fetch(&format!("{}.bin", entry.slug)).await?;
     let lesson = (LessonRef::new(lesson), extras);
-    WHOLE.with_borrow_mut(|whole| whole.push(lesson.clone()));
+    CACHE.with_borrow_mut(|cache| cache.push(lesson.clone()));
     Ok(lesson)
 }
 
@@ -390,7 +392,7 @@ impl LessonRef {
         Self(Rc::new(lesson))
     }
 
-    /// The course's entry for it, or for the lesson that it is a copy of or a story on.
+    /// The course's entry for this lesson, or for the lesson on which this copy or story is based.
     pub fn entry(&self) -> Option<LessonEntry> {
         LessonEntry::find(&self.0.slug)
     }
@@ -400,9 +402,9 @@ impl LessonRef {
         self.entry().is_some()
     }
 
-    /// Its own parameters, over the system's defaults.
+    /// The lesson's opening parameters, with the system's defaults for the rest.
     pub fn values(&self, system: &SystemInfo) -> Values {
-        // The build has checked that the system takes them.
+        // The build has checked that the system accepts these parameters.
         Values::parse(system.params, &self.0.opening.params)
             .unwrap_or_else(|_| Values::defaults(system.params))
     }
@@ -446,7 +448,7 @@ impl LessonEntry {
         }))
     }
 
-    /// False for the placeholder.
+    /// Whether this is a lesson of the course, rather than the placeholder.
     pub fn is_in_course(self) -> bool {
         Self::find(&self.0.slug).is_some()
     }

@@ -67,7 +67,7 @@ pub enum Request {
     File(String),
     /// A story in the format of earlier releases.
     Story(Story),
-    /// A story's folder, with the lesson that has the rest of its words.
+    /// A story read from a lesson folder, with the lesson that holds the rest of its text.
     Folder(Box<(Story, Lesson)>),
 }
 

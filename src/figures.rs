@@ -53,7 +53,7 @@ impl Host {
         (!host.is_undefined()).then(|| host.unchecked_into())
     }
 
-    /// Answers its requests for as long as it is open.
+    /// Answers the article's requests for as long as it is open.
     pub async fn serve(self) {
         match load().await {
             Ok(serve) => serve(self).await,
@@ -157,8 +157,8 @@ impl Simulator {
         }
         let panes = 0..session.pane_count();
         let views: Vec<_> = panes.map(|pane| session.view(pane)).collect();
-        let is_as_told = request.value.is_none() && session.now() == figure.moment();
-        let (list, _) = figure.paint(&views, request.width, is_as_told);
+        let matches_article = request.value.is_none() && session.now() == figure.moment();
+        let (list, _) = figure.paint(&views, request.width, matches_article);
         let now = session.now().as_nanos().to_string();
         Ok([shapes(&list), now, figure.describe(&views), link.clone()])
     }
@@ -200,20 +200,20 @@ impl Recorder {
         if self.wire.is_none() {
             let reply = Rc::clone(&self.reply);
             let waker = Rc::clone(&self.waker);
-            self.wire = Wire::new(move |heard| {
-                if matches!(heard, Heard::EngineReply(..) | Heard::Failed(_)) {
-                    reply.set(Some(heard));
+            self.wire = Wire::new(move |event| {
+                if matches!(event, Heard::EngineReply(..) | Heard::Failed(_)) {
+                    reply.set(Some(event));
                     waker.wake();
                 }
             });
         }
         let wire = self.wire.as_mut().ok_or(UNLOADED)?;
         wire.send(&EngineRequest::Record(request));
-        let heard = poll_fn(|context| {
+        let event = poll_fn(|context| {
             self.waker.register(context.waker());
             self.reply.take().map_or(Poll::Pending, Poll::Ready)
         });
-        match heard.await {
+        match event.await {
             Heard::EngineReply(_, EngineReply::Recorded(recorded)) => recorded
                 .map_err(|why| format!("The program fails with this setting: {}", why.message)),
             Heard::Failed(failure) => {

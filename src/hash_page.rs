@@ -50,7 +50,7 @@ pub fn serves(address: &Address) -> bool {
         && LessonEntry::at(address).is_none()
 }
 
-/// The way here from a lesson's header.
+/// The link to the playground from a lesson's header.
 pub fn header_link() -> El {
     el("a")
         .class("plain")

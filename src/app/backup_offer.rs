@@ -13,8 +13,8 @@ use super::storage::Local;
 use crate::lesson_page::tools;
 
 /// The window event that prompts a check of whether to show the offer.
-const REVIEW: &str = "review-backup";
-const RISK: &str = "This browser may delete your work if you do not visit for a week.";
+const CHECK_EVENT: &str = "review-backup";
+const AT_RISK: &str = "This browser may delete your work if you do not visit for a week.";
 const SAVED: &str = "Backup saved. To restore it, open a lesson and choose Menu, then \
      \u{201c}Back up or restore your work\u{201d}.";
 const FAILED: &str = "The backup could not be saved. Check your connection and try again.";
@@ -24,24 +24,24 @@ fn is_at_risk() -> bool {
     dom::root().is_some_and(|root| root.has_attribute("data-storage-at-risk"))
 }
 
-fn minute() -> u64 {
+fn now_in_minutes() -> u64 {
     (js_sys::Date::now() / 60_000.0) as u64
 }
 
 fn is_due(occasion: Occasion) -> bool {
-    is_at_risk() && reminder::is_due(&Local, minute(), occasion)
+    is_at_risk() && reminder::is_due(&Local, now_in_minutes(), occasion)
 }
 
 /// Notes that the learner has done work worth backing up, which may bring up the offer.
 pub(super) fn note_work() {
-    dom::announce(REVIEW);
+    dom::announce(CHECK_EVENT);
 }
 
 /// Notes that a backup has just been saved or restored, and holds all the learner's work.
 pub(super) fn note_backup() {
     if is_at_risk() {
-        reminder::note_backup(&Local, minute());
-        dom::announce(REVIEW);
+        reminder::note_backup(&Local, now_in_minutes());
+        dom::announce(CHECK_EVENT);
     }
 }
 
@@ -52,14 +52,14 @@ pub(super) struct Props {
 
 pub(super) struct BackupOffer {
     /// The offer's text, while it is shown.
-    words: Option<&'static str>,
+    text: Option<&'static str>,
     _listeners: [EventListener; 3],
 }
 
 pub(super) enum Msg {
-    Review,
+    Check,
     Save,
-    Say(&'static str),
+    SaveEnded(&'static str),
     Dismiss,
 }
 
@@ -70,21 +70,19 @@ impl Component for BackupOffer {
     fn create(ctx: &Context<Self>) -> Self {
         let listen = |name| {
             let link = ctx.link().clone();
-            EventListener::new(&dom::window(), name, move |_| {
-                link.send_message(Msg::Review)
-            })
+            EventListener::new(&dom::window(), name, move |_| link.send_message(Msg::Check))
         };
         Self {
-            words: is_due(Occasion::Arrival).then_some(RISK),
-            _listeners: [REVIEW, "hashchange", "storage"].map(listen),
+            text: is_due(Occasion::Arrival).then_some(AT_RISK),
+            _listeners: [CHECK_EVENT, "hashchange", "storage"].map(listen),
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let before = self.words;
+        let before = self.text;
         match msg {
-            Msg::Review if before == Some(SAVED) => self.words = None,
-            Msg::Review => {
+            Msg::Check if before == Some(SAVED) => self.text = None,
+            Msg::Check => {
                 // If the offer is already showing, keeping it interrupts no work, so that counts as
                 // an arrival.
                 let occasion = if before.is_some() || matches!(&*dom::fragment(), "" | "/") {
@@ -92,45 +90,45 @@ impl Component for BackupOffer {
                 } else {
                     Occasion::Work
                 };
-                self.words = is_due(occasion).then_some(RISK);
+                self.text = is_due(occasion).then_some(AT_RISK);
             }
             Msg::Save => {
                 let link = ctx.link().clone();
                 let progress = ctx.props().progress.clone();
                 wasm_bindgen_futures::spawn_local(async move {
-                    link.send_message(Msg::Say(match tools::load().await {
+                    link.send_message(Msg::SaveEnded(match tools::load().await {
                         Ok(tools) if (tools.backup)(&progress) => SAVED,
                         _ => FAILED,
                     }));
                 });
             }
-            Msg::Say(words) => self.words = Some(words),
+            Msg::SaveEnded(text) => self.text = Some(text),
             Msg::Dismiss => {
                 if before != Some(SAVED) {
-                    reminder::decline(&Local, minute());
+                    reminder::decline(&Local, now_in_minutes());
                 }
-                self.words = None;
+                self.text = None;
                 dom::focus_in_place("main");
             }
         }
-        self.words != before
+        self.text != before
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         // The button that had the focus is gone.
-        if self.words == Some(SAVED) && dom::document().query_selector(":focus") == Ok(None) {
+        if self.text == Some(SAVED) && dom::document().query_selector(":focus") == Ok(None) {
             dom::focus_in_place("backup-later");
         }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Some(words) = self.words else {
+        let Some(text) = self.text else {
             return Html::default();
         };
         let save = button_of("btn", "Save a backup")
             .id("backup-now")
             .on_click(ctx.link().callback(|_| Msg::Save));
-        let (id, save, dismiss) = match words {
+        let (id, save, dismiss) = match text {
             SAVED => ("backup-saved", None, "Close"),
             _ => ("backup-offer", Some(save), "Not today"),
         };
@@ -141,7 +139,7 @@ impl Component for BackupOffer {
             .class("notice backup")
             .id(id)
             .set("role", "status")
-            .child(el("p").text(words))
+            .child(el("p").text(text))
             .child_some(save)
             .child(dismiss)
             .into()

@@ -31,12 +31,12 @@ pub fn Dialog(props: &Props) -> Html {
     }
     let Props { id, title, .. } = *props;
     let heading = AttrValue::from(format!("{id}-title"));
-    let shown = node.clone();
+    let dialog_node = node.clone();
     let close = button("close", Icon::Cross, "Close")
         .class("btn quiet icon")
         .on_click(Callback::from(move |_| {
             // Use the browser's own `close`, which restores the focus as Escape does.
-            if let Some(dialog) = shown.cast::<HtmlDialogElement>() {
+            if let Some(dialog) = dialog_node.cast::<HtmlDialogElement>() {
                 dialog.close();
             }
         }));

@@ -43,10 +43,10 @@ pub fn set_title(page: &str) {
 }
 
 /// Replaces index.html's loading message, and announces the new text as an alert.
-pub fn say_progress(words: &str) {
+pub fn say_progress(message: &str) {
     if let Some(progress) = document().get_element_by_id("progress") {
         let _ = progress.set_attribute("role", "alert");
-        progress.set_text_content(Some(words));
+        progress.set_text_content(Some(message));
     }
 }
 
@@ -65,9 +65,9 @@ pub fn matches(query: &str) -> bool {
 }
 
 /// Notifies the page's scripts by dispatching an event on the window.
-pub fn announce(what: &str) {
+pub fn announce(event_name: &str) {
     // A sweep's worker has no window.
-    if let (Some(window), Ok(event)) = (web_sys::window(), web_sys::Event::new(what)) {
+    if let (Some(window), Ok(event)) = (web_sys::window(), web_sys::Event::new(event_name)) {
         let _ = window.dispatch_event(&event);
     }
 }
@@ -115,10 +115,10 @@ pub async fn yield_to_browser() {
 
 /// Suspends a page update until a 0 ms timer fires, as Yew does when an update takes long.
 pub async fn defer_update() {
-    let due = Promise::new(&mut |resolve, _| {
+    let timer = Promise::new(&mut |resolve, _| {
         let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, 0);
     });
-    let _ = JsFuture::from(due).await;
+    let _ = JsFuture::from(timer).await;
 }
 
 /// The part of the address after `#`, without it.
@@ -159,7 +159,7 @@ pub fn go(fragment: &str) {
     let _ = window().location().set_hash(fragment);
 }
 
-/// Moves the focus to the element of an id, if it is there.
+/// Moves the focus to the element with this id, if there is one.
 pub fn focus(id: &str) {
     if let Some(element) = html_element(id) {
         let _ = element.focus();

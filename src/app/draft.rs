@@ -25,8 +25,8 @@ impl El {
     ) -> Self {
         let name = name.into();
         let draft = EDITED.with_borrow(|edited| {
-            let (own, field) = edited.as_ref()?;
-            (*own == name && field.is_connected()).then(|| field.value())
+            let (edited_name, field) = edited.as_ref()?;
+            (*edited_name == name && field.is_connected()).then(|| field.value())
         });
         let begin = move |event: InputEvent| {
             EDITED.set(Some((name.clone(), event.target_unchecked_into())));

@@ -19,26 +19,26 @@ pub fn el(tag: &'static str) -> El {
     El(VTag::new(tag))
 }
 
-/// Begins a button that shows an icon and is named in words.
-pub fn button(id: &'static str, face: Icon, name: impl Into<AttrValue>) -> El {
+/// Begins a button that shows an icon, with `name` as its tooltip and accessible name.
+pub fn button(id: &'static str, symbol: Icon, name: impl Into<AttrValue>) -> El {
     let name = name.into();
     el("button")
         .set("type", "button")
         .id(id)
         .set("aria-label", name.clone())
         .set("title", name)
-        .child(icon(face))
+        .child(icon(symbol))
 }
 
 /// Begins a button with a text label.
-pub fn button_of(class: &'static str, words: impl Into<AttrValue>) -> El {
+pub fn button_of(class: &'static str, label: impl Into<AttrValue>) -> El {
     let button = el("button").set("type", "button");
     let button = if class.is_empty() {
         button
     } else {
         button.class(class)
     };
-    button.text(words)
+    button.text(label)
 }
 
 /// A field for searching, with its name and an example.
@@ -71,10 +71,10 @@ pub fn text(text: impl Into<AttrValue>) -> Html {
     if text.is_empty() {
         return Html::default();
     }
-    let mut alone = VTag::new("bdi");
-    alone.key = Some(text.to_string().into());
-    alone.add_child(VText::new(text).into());
-    alone.into()
+    let mut wrapper = VTag::new("bdi");
+    wrapper.key = Some(text.to_string().into());
+    wrapper.add_child(VText::new(text).into());
+    wrapper.into()
 }
 
 impl El {
@@ -145,7 +145,7 @@ impl El {
         self
     }
 
-    /// Like [`El::key`], by a number.
+    /// Like [`El::key`], with a number as the key.
     pub fn number_key(mut self, key: u64) -> Self {
         self.0.key = Some(key.into());
         self
@@ -187,7 +187,7 @@ impl El {
         self.listen(Rc::new(yew::html::onpointerdown::Wrapper::new(callback)))
     }
 
-    /// Calls back when a pointer moves over it, or anywhere while it has it captured.
+    /// Calls back when a pointer moves over the element, or anywhere while the element captures it.
     pub fn on_pointer_move(self, callback: Callback<PointerEvent>) -> Self {
         self.listen(Rc::new(yew::html::onpointermove::Wrapper::new(callback)))
     }

@@ -12,7 +12,7 @@ use crate::lazy::lazy;
 /// The entry points of the lazily loaded error pages.
 pub struct Pages {
     /// For an address that leads nowhere.
-    pub nowhere: fn(&Site, &AddressError) -> Html,
+    pub not_found: fn(&Site, &AddressError) -> Html,
     /// For the address of a lesson that does not exist.
     pub no_lesson: fn(&Site, &str) -> Html,
     /// For a link whose run cannot be opened; offers to open the lesson from the start.
@@ -20,10 +20,10 @@ pub struct Pages {
 }
 
 static PAGES: Pages = Pages {
-    nowhere: |site, why| nowhere(site, "Page not found", why.to_string()),
+    not_found: |site, why| not_found(site, "Page not found", why.to_string()),
     no_lesson: |site, slug| {
         let why = format!("There is no lesson called \"{slug}\".");
-        nowhere(site, "Lesson not found", why)
+        not_found(site, "Lesson not found", why)
     },
     broken_link,
 };
@@ -38,19 +38,19 @@ lazy! { error_pages:
     }
 }
 
-/// An address that leads nowhere, with every lesson there is.
-fn nowhere(site: &Site, title: &'static str, why: String) -> Html {
+/// The page for an address that leads nowhere. It lists all the lessons.
+fn not_found(site: &Site, title: &'static str, why: String) -> Html {
     let lesson = |lesson: &'static faultline_curriculum::Lesson| {
         let address = Address::lesson(&lesson.slug).to_string();
-        let words = format!("{} {}", lesson.number, lesson.title);
-        el("li").child(el("a").set("href", address).text(words))
+        let label = format!("{} {}", lesson.number, lesson.title);
+        el("li").child(el("a").set("href", address).text(label))
     };
     let body = el("div")
         .class("text")
         .child(el("p").text("These lessons are available:"))
         .child(el("ul").children(course().lessons.iter().map(lesson)));
-    let way = ("#/".to_owned(), "Go to the course".to_owned());
-    page(site, title, why, body, way)
+    let main_link = ("#/".to_owned(), "Go to the course".to_owned());
+    page(site, title, why, body, main_link)
 }
 
 /// The page for a link whose run cannot be opened. It offers to open the lesson from the start.
@@ -61,15 +61,15 @@ fn broken_link(site: &Site, lesson: LessonEntry, why: &OpenError) -> Html {
         OpenError::Unloaded => ("This run cannot be opened", "it did not load".to_owned()),
     };
     if !lesson.is_in_course() {
-        return nowhere(site, title, why);
+        return not_found(site, title, why);
     }
     let body = el("p").text(
         "The lesson itself is fine. Ask for the link again, or start the lesson from the \
          beginning.",
     );
-    let afresh = Address::lesson(&lesson.0.slug).to_string();
-    let words = format!("Start \u{201c}{}\u{201d}", lesson.0.title);
-    page(site, title, why, body, (afresh, words))
+    let lesson_address = Address::lesson(&lesson.0.slug).to_string();
+    let label = format!("Start \u{201c}{}\u{201d}", lesson.0.title);
+    page(site, title, why, body, (lesson_address, label))
 }
 
 fn page(
@@ -77,14 +77,14 @@ fn page(
     title: &'static str,
     why: String,
     body: El,
-    (to, words): (String, String),
+    (address, label): (String, String),
 ) -> Html {
-    let ways = el("div").class("row").children([
+    let links = el("div").class("row").children([
         el("a")
             .class("black")
             .id("afresh")
-            .set("href", to)
-            .text(words),
+            .set("href", address)
+            .text(label),
         el("a").class("btn").set("href", "#/").text("All lessons"),
     ]);
     let main = el("main")
@@ -95,7 +95,7 @@ fn page(
             el("h1").text(title),
             el("p").class("reason").id("why").text(why),
             body,
-            ways,
+            links,
         ]);
     html! { <>{ header(site, None) }{ main }</> }
 }

@@ -10,7 +10,7 @@ use super::el::{El, button_of, el};
 use super::icon::mark;
 use super::{Site, dom};
 
-const LINKS: &str = "site-links";
+const LINKS_ID: &str = "site-links";
 
 /// The header of a page that belongs under the `current` entry, if any.
 pub fn header(site: &Site, current: Option<Entry>) -> Html {
@@ -46,7 +46,7 @@ fn menu(site: &Site, current: Option<Entry>) -> El {
     let item = |entry| {
         let link = link(entry)
             .set_some("aria-current", (current == Some(entry)).then_some("page"))
-            .on_click(Callback::from(|_| fold()));
+            .on_click(Callback::from(|_| close_menu()));
         el("li").child(link)
     };
     let label = format!("Theme: {}", site.choice.name());
@@ -58,9 +58,9 @@ fn menu(site: &Site, current: Option<Entry>) -> El {
         .child(el("span").text(label));
     let toggle = button_of("", "Menu")
         .id("menu-toggle")
-        .set("popovertarget", LINKS);
+        .set("popovertarget", LINKS_ID);
     let links = el("ul")
-        .id(LINKS)
+        .id(LINKS_ID)
         .flag("popover", true)
         .children(ENTRIES.map(item))
         .child(el("li").child(theme));
@@ -72,8 +72,8 @@ fn menu(site: &Site, current: Option<Entry>) -> El {
 
 /// Closes the menu's popover, which would otherwise stay open because the header survives
 /// navigation.
-fn fold() {
-    if let Some(links) = dom::document().get_element_by_id(LINKS) {
+fn close_menu() {
+    if let Some(links) = dom::document().get_element_by_id(LINKS_ID) {
         let _ = links.unchecked_into::<HtmlElement>().hide_popover();
     }
 }

@@ -11,9 +11,9 @@ pub enum Icon {
     Start,
     /// One event back.
     Back,
-    /// Back to something of interest.
+    /// Back to the previous notable event.
     Previous,
-    /// On to something of interest.
+    /// Forward to the next notable event.
     Next,
     /// Until a condition holds.
     Until,

@@ -12,7 +12,7 @@ use faultline_storage::{Store as _, bookmarks};
 use super::storage::{self, Local};
 use crate::content::{course, roadmap};
 
-const PATH: &str = "faultline.path";
+const PATH_KEY: &str = "faultline.path";
 /// Storage key prefix, followed by a lesson's slug, for where the learner left an edited copy of
 /// that lesson.
 const COPY_BOOKMARK: &str = "faultline-copy-bookmark.";
@@ -26,7 +26,7 @@ impl ChosenPath {
     /// Puts the learner on the path with this id, and saves the choice.
     pub(crate) fn choose(&self, id: &str) {
         *self.0.borrow_mut() = Some(id.to_owned());
-        storage::write(PATH, id);
+        storage::write(PATH_KEY, id);
     }
 }
 
@@ -44,7 +44,7 @@ pub(crate) fn of<'a>(progress: &'a Progress, chosen_path: &ChosenPath) -> Journe
         roadmap: roadmap(),
         progress,
         bookmarks: Local.get(bookmarks::KEY).unwrap_or_default(),
-        choice: choice.or_else(|| Local.get(PATH)).unwrap_or_default(),
+        choice: choice.or_else(|| Local.get(PATH_KEY)).unwrap_or_default(),
     }
 }
 

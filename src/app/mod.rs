@@ -1,4 +1,5 @@
-//! The page as a whole: which address is open, the theme, and what is kept on the device.
+//! The root component: it chooses the page for the address, and holds the theme, the notices and
+//! the learner's progress.
 
 mod backup_offer;
 pub(crate) mod deferred;
@@ -53,7 +54,7 @@ use progress::{LessonProgress, Progress};
 /// Site-wide state and callbacks, available to every component.
 #[derive(Clone, PartialEq)]
 pub struct Site {
-    /// The colours now.
+    /// The current theme.
     pub theme: &'static Theme,
     /// The reader's choice of theme.
     pub choice: Choice,
@@ -71,7 +72,7 @@ pub struct Site {
     pub on_all_progress: Callback<Progress>,
     /// Whether single letters are hot-keys.
     pub letter_keys: bool,
-    /// Switches them on or off.
+    /// Switches single-letter hot-keys on or off.
     pub on_letter_keys: Callback<()>,
     /// Shows a notice above the page.
     pub on_notice: Callback<String>,
@@ -92,7 +93,7 @@ pub struct Props {
     prepared: Prepared,
 }
 
-/// The page.
+/// The root component.
 pub struct App {
     address: Result<Address, AddressError>,
     /// Counts the addresses opened, so that each gets a page of its own.
@@ -101,7 +102,7 @@ pub struct App {
     is_editing: bool,
     choice: Choice,
     /// The reader's choice of theme before presenting began.
-    before: Option<Choice>,
+    choice_before_presenting: Option<Choice>,
     device_dark: bool,
     /// Whether the page is being printed, which forces the light theme.
     printing: bool,
@@ -111,7 +112,7 @@ pub struct App {
     /// The home page's renderer, once it has loaded; `None` while it is not needed.
     course: Option<Result<course_page::Page, Unloaded>>,
     /// The error pages, once their code has loaded or failed to.
-    sorry: Option<Result<&'static error_pages::Pages, Unloaded>>,
+    error_pages: Option<Result<&'static error_pages::Pages, Unloaded>>,
     handover: &'static Handover,
     code_state: &'static CodeState,
     chosen_path: &'static ChosenPath,
@@ -127,7 +128,7 @@ enum LetterKeys {
 }
 
 impl LetterKeys {
-    /// The name under which the choice is kept.
+    /// The storage key of the choice.
     const KEY: &str = "faultline.letter-keys";
 
     fn name(self) -> &'static str {
@@ -147,7 +148,7 @@ impl LetterKeys {
 /// A notice shown above the page.
 enum Notice {
     /// A message that the reader can dismiss.
-    Words(String),
+    Text(String),
     /// A message that applies only to the open run.
     AboutRun(String),
     /// A newer version of the page is cached, and is activated when the reader agrees.
@@ -156,12 +157,12 @@ enum Notice {
 
 /// Messages of the root component.
 pub enum Msg {
-    /// The address changed: a link, the history or the reader.
-    Went,
+    /// The address has changed, through a link, the browser's history or typing.
+    AddressChanged,
     /// The reader pressed the theme button.
     NextTheme,
     /// Presenting has begun, or ended.
-    Project(bool),
+    Present(bool),
     /// Letter keys are switched on or off.
     LetterKeys,
     /// The storage has changed: by another tab, a restored backup or recovery.
@@ -176,14 +177,14 @@ pub enum Msg {
     RunNotice(String),
     /// Dismiss the first notice.
     Dismiss,
-    /// A newer version of the page is on the device: static/page/start.js says so.
+    /// static/page/start.js has reported that a newer version of the page is cached.
     NewVersion,
     /// Activate the newer version, through static/page/start.js.
-    TakeOver,
+    ActivateNewVersion,
     /// The home page's code has loaded, or failed to.
     Course(Result<course_page::Page, Unloaded>),
     /// The error pages have loaded, or failed to.
-    Sorry(Result<&'static error_pages::Pages, Unloaded>),
+    ErrorPages(Result<&'static error_pages::Pages, Unloaded>),
     /// Retry a failed load.
     Retry,
     /// A lesson's progress changed.
@@ -203,23 +204,23 @@ impl Component for App {
         let handover: &'static Handover = Box::leak(Box::<Handover>::default());
         let code_state: &'static CodeState = Box::leak(Box::<CodeState>::default());
         let chosen_path: &'static ChosenPath = Box::leak(Box::<ChosenPath>::default());
-        storage::on_trouble(link.callback(Msg::Notice));
+        storage::on_warning(link.callback(Msg::Notice));
         let mut listeners = vec![
             lesson_page::lab::listen(),
             lesson_page::menu::close_on_outside_press(),
         ];
         let window = dom::window();
-        let went = link.callback(|()| Msg::Went);
+        let on_address = link.callback(|()| Msg::AddressChanged);
         listeners.push(EventListener::new(&window, "hashchange", move |_| {
-            went.emit(());
+            on_address.emit(());
         }));
-        let newer = link.callback(|()| Msg::NewVersion);
+        let on_new_version = link.callback(|()| Msg::NewVersion);
         listeners.push(EventListener::new(&window, "new-version", move |_| {
-            newer.emit(());
+            on_new_version.emit(());
         }));
-        let kept = link.callback(|()| Msg::Storage);
+        let on_storage = link.callback(|()| Msg::Storage);
         listeners.push(EventListener::new(&window, "storage", move |_| {
-            kept.emit(())
+            on_storage.emit(())
         }));
         for (name, begins) in [("beforeprint", true), ("afterprint", false)] {
             let print = link.callback(Msg::Print);
@@ -227,14 +228,17 @@ impl Component for App {
                 print.emit(begins);
             }));
         }
-        listeners.extend(drop_file(handover, link.callback(Msg::Notice)));
+        listeners.extend(listen_for_dropped_files(
+            handover,
+            link.callback(Msg::Notice),
+        ));
         let device = theme::device();
         let device_dark = device.as_ref().is_some_and(|query| query.matches());
         if let Some(query) = device {
             let changed = link.callback(Msg::Device);
-            let asked = query.clone();
+            let dark_query = query.clone();
             listeners.push(EventListener::new(&query, "change", move |_| {
-                changed.emit(asked.matches());
+                changed.emit(dark_query.matches());
             }));
         }
         let app = Self {
@@ -242,21 +246,21 @@ impl Component for App {
             visit: 0,
             is_editing: editor::serves(),
             choice: storage::read(theme::KEY, Choice::parse),
-            before: None,
+            choice_before_presenting: None,
             device_dark,
             printing: false,
             letter_keys: storage::read(LetterKeys::KEY, LetterKeys::parse),
             progress: Rc::new(stored_progress()),
             notices: Vec::new(),
             course: None,
-            sorry: None,
+            error_pages: None,
             handover,
             code_state,
             chosen_path,
             _listeners: listeners,
         };
         theme::apply(app.theme());
-        app.entitle();
+        app.update_title();
         app.load(ctx);
         let link = link.clone();
         spawn_local(async move {
@@ -269,35 +273,36 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Went => {
+            Msg::AddressChanged => {
                 self.address = Address::parse(&dom::fragment());
                 self.visit += 1;
                 self.is_editing = editor::serves();
                 self.notices
                     .retain(|notice| !matches!(notice, Notice::AboutRun(_)));
                 if !matches!(self.address, Ok(Address::Lesson { .. })) || self.section().is_some() {
-                    ctx.link().send_message(Msg::Project(false));
+                    ctx.link().send_message(Msg::Present(false));
                 }
-                self.entitle();
+                self.update_title();
                 self.load(ctx);
                 dom::window().scroll_to_with_x_and_y(0.0, 0.0);
             }
             Msg::NextTheme => {
                 self.choice = self.choice.next(self.device_dark);
                 // A theme chosen while presenting is not saved.
-                if self.before.is_none() {
+                if self.choice_before_presenting.is_none() {
                     storage::write(theme::KEY, self.choice.name());
                 }
                 theme::apply(self.theme());
             }
-            Msg::Project(begins) => {
+            Msg::Present(begins) => {
                 if begins {
                     // A failed load is ignored, since panels still open without this style sheet.
                     spawn_local(async { _ = load_style("room/panels.css").await });
-                    self.before.get_or_insert(self.choice);
+                    self.choice_before_presenting.get_or_insert(self.choice);
                     self.choice = Choice::Projector;
-                } else if let Some(before) = self.before.take() {
-                    self.choice = before;
+                } else if let Some(choice_before_presenting) = self.choice_before_presenting.take()
+                {
+                    self.choice = choice_before_presenting;
                     dom::leave_full_screen();
                 }
                 theme::apply(self.theme());
@@ -312,7 +317,7 @@ impl Component for App {
             Msg::Storage => {
                 self.progress = Rc::new(stored_progress());
                 self.letter_keys = storage::read(LetterKeys::KEY, LetterKeys::parse);
-                if self.before.is_none() {
+                if self.choice_before_presenting.is_none() {
                     self.choice = storage::read(theme::KEY, Choice::parse);
                     theme::apply(self.theme());
                 }
@@ -325,15 +330,15 @@ impl Component for App {
                 self.printing = begins;
                 theme::apply(self.theme());
             }
-            Msg::Notice(text) => self.notices.push(Notice::Words(text)),
+            Msg::Notice(text) => self.notices.push(Notice::Text(text)),
             Msg::RunNotice(text) => self.notices.push(Notice::AboutRun(text)),
             Msg::NewVersion => self.notices.push(Notice::NewVersion),
-            Msg::TakeOver => dom::announce("take-over"),
+            Msg::ActivateNewVersion => dom::announce("take-over"),
             Msg::Course(loaded) => self.course = Some(loaded),
-            Msg::Sorry(loaded) => self.sorry = Some(loaded),
+            Msg::ErrorPages(loaded) => self.error_pages = Some(loaded),
             Msg::Retry => {
                 self.course = None;
-                self.sorry = None;
+                self.error_pages = None;
                 self.load(ctx);
             }
             Msg::Dismiss => {
@@ -372,8 +377,8 @@ impl Component for App {
             theme: self.theme(),
             choice: self.choice,
             on_theme: link.callback(|()| Msg::NextTheme),
-            room: self.before.is_some(),
-            on_project: link.callback(Msg::Project),
+            room: self.choice_before_presenting.is_some(),
+            on_project: link.callback(Msg::Present),
             progress: Rc::clone(&self.progress),
             on_progress: link.callback(|(slug, lesson)| Msg::Progress(slug, lesson)),
             on_all_progress: link.callback(Msg::AllProgress),
@@ -433,7 +438,10 @@ fn stored_progress() -> Progress {
 }
 
 /// Listens for a file that is dropped anywhere on the page, and opens it.
-fn drop_file(handover: &'static Handover, refuse: Callback<String>) -> [EventListener; 2] {
+fn listen_for_dropped_files(
+    handover: &'static Handover,
+    refuse: Callback<String>,
+) -> [EventListener; 2] {
     let listen = |name: &'static str, mut on_drag: Box<dyn FnMut(&DragEvent)>| {
         let options = EventListenerOptions::enable_prevent_default();
         EventListener::new_with_options(&dom::document(), name, options, move |event| {
@@ -483,19 +491,17 @@ impl App {
         let Some(notice) = self.notices.first() else {
             return Html::default();
         };
-        let (words, take_over) = match notice {
-            Notice::Words(words) | Notice::AboutRun(words) => {
-                (AttrValue::from(words.clone()), None)
-            }
+        let (text, reload) = match notice {
+            Notice::Text(text) | Notice::AboutRun(text) => (AttrValue::from(text.clone()), None),
             Notice::NewVersion => {
-                let words = "A new version of Faultline is ready. Your run is kept.";
-                let take_over = el("button")
+                let text = "A new version of Faultline is ready. Your run is kept.";
+                let reload = el("button")
                     .class("btn")
                     .id("take-over")
                     .set("type", "button")
-                    .on_click(ctx.link().callback(|_| Msg::TakeOver))
+                    .on_click(ctx.link().callback(|_| Msg::ActivateNewVersion))
                     .text("Reload");
-                (AttrValue::from(words), Some(take_over))
+                (AttrValue::from(text), Some(reload))
             }
         };
         let dismiss = button("dismiss", Icon::Cross, "Dismiss")
@@ -504,8 +510,8 @@ impl App {
         el("div")
             .class("notice")
             .set("role", "status")
-            .child(el("p").text(words))
-            .child_some(take_over)
+            .child(el("p").text(text))
+            .child_some(reload)
             .child(dismiss)
             .into()
     }
@@ -526,17 +532,17 @@ impl App {
             Ok(Address::Speaker) => {}
             Ok(address) if hash_page::serves(address) => {}
             Ok(address) if course_page::serves(address) || LessonEntry::at(address).is_some() => {}
-            _ if !matches!(self.sorry, Some(Ok(_))) => {
-                spawn_local(
-                    async move { link.send_message(Msg::Sorry(error_pages::load().await)) },
-                );
+            _ if !matches!(self.error_pages, Some(Ok(_))) => {
+                spawn_local(async move {
+                    link.send_message(Msg::ErrorPages(error_pages::load().await))
+                });
             }
             _ => {}
         }
     }
 
     fn page(&self, ctx: &Context<Self>, site: &Site) -> Html {
-        let known = match &self.address {
+        let loaded_page = match &self.address {
             Ok(Address::Speaker) => {
                 splash::dismiss();
                 let letters = site.letter_keys;
@@ -560,19 +566,19 @@ impl App {
                             <LessonPage key={self.visit} {site} {lesson} {address} {prepared} />
                         };
                     }
-                    None => self.sorry(|pages| (pages.no_lesson)(site, slug)),
+                    None => self.error_page(|pages| (pages.no_lesson)(site, slug)),
                 }
             }
             Ok(address) => self
                 .course
                 .map(|loaded| loaded.map(|page| page(site, address))),
-            Err(why) => self.sorry(|pages| (pages.nowhere)(site, why)),
+            Err(why) => self.error_page(|pages| (pages.not_found)(site, why)),
         };
         const TITLE: &str = "All lessons";
-        if known.is_some() {
+        if loaded_page.is_some() {
             splash::dismiss();
         }
-        match known {
+        match loaded_page {
             Some(Ok(page)) => page,
             Some(Err(Unloaded)) => {
                 let retry = ctx.link().callback(|_| Msg::Retry);
@@ -584,8 +590,11 @@ impl App {
     }
 
     /// Renders an error page.
-    fn sorry(&self, page: impl Fn(&error_pages::Pages) -> Html) -> Option<Result<Html, Unloaded>> {
-        self.sorry.map(|loaded| loaded.map(page))
+    fn error_page(
+        &self,
+        page: impl Fn(&error_pages::Pages) -> Html,
+    ) -> Option<Result<Html, Unloaded>> {
+        self.error_pages.map(|loaded| loaded.map(page))
     }
 
     fn section(&self) -> Option<Section> {
@@ -593,7 +602,7 @@ impl App {
     }
 
     /// Names the page in the browser's tab and history.
-    fn entitle(&self) {
+    fn update_title(&self) {
         if let Some(section) = self.section() {
             return dom::set_title(section.entry().label);
         }

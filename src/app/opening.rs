@@ -8,8 +8,8 @@ use super::header::header;
 
 /// The placeholder while the page with this title is loading.
 pub fn loading(site: &Site, title: &'static str) -> Html {
-    let said = el("p").id("loading").set("role", "status");
-    page(site, title, [said.text("Loading\u{2026}")])
+    let status = el("p").id("loading").set("role", "status");
+    page(site, title, [status.text("Loading\u{2026}")])
 }
 
 /// The placeholder when the page's code failed to load; `retry` tries again.
@@ -18,10 +18,10 @@ pub fn unloaded(site: &Site, title: &'static str, retry: Callback<MouseEvent>) -
         "Part of this page did not load. Check your connection and try again. None of your work \
          has been lost.",
     );
-    let again = button_of("black", "Try again").id("retry").on_click(retry);
+    let try_again = button_of("black", "Try again").id("retry").on_click(retry);
     let course = el("a").class("btn").set("href", "#/").text("All lessons");
-    let ways = el("div").class("row").children([again, course]);
-    page(site, title, [why, ways])
+    let actions = el("div").class("row").children([try_again, course]);
+    page(site, title, [why, actions])
 }
 
 fn page<const N: usize>(site: &Site, title: &'static str, body: [El; N]) -> Html {

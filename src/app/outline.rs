@@ -42,10 +42,10 @@ pub(crate) async fn questions(lesson: &LessonOutline) -> Result<Vec<Asked>, Unlo
     }
     let slug = lesson.slug.as_str();
     let questions: Vec<_> = fetch(&format!("{slug}.questions.bin")).await?;
-    let asked = |question| Asked {
+    let with_lesson = |question| Asked {
         slug: slug.to_owned(),
         question,
         is_edited: false,
     };
-    Ok(questions.into_iter().map(asked).collect())
+    Ok(questions.into_iter().map(with_lesson).collect())
 }

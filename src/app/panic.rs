@@ -30,19 +30,19 @@ pub fn install() {
 
 fn reason(info: &PanicHookInfo) -> String {
     let payload = info.payload();
-    let what = match (
+    let message = match (
         payload.downcast_ref::<&str>(),
         payload.downcast_ref::<String>(),
     ) {
-        (Some(what), _) => what,
-        (None, Some(what)) => what.as_str(),
+        (Some(message), _) => message,
+        (None, Some(message)) => message.as_str(),
         (None, None) => "no reason given",
     };
     // Keep only the first line, since browsers append a stack trace. The console has the full text.
-    let what = what.lines().next().unwrap_or_default();
+    let message = message.lines().next().unwrap_or_default();
     match info.location() {
-        Some(place) => format!("{what}\n(at {}:{})", place.file(), place.line()),
-        None => what.to_owned(),
+        Some(location) => format!("{message}\n(at {}:{})", location.file(), location.line()),
+        None => message.to_owned(),
     }
 }
 
@@ -79,14 +79,14 @@ fn show(reason: &str) -> Result<(), JsValue> {
     why.set_attribute("role", "alert")?;
 
     let row = add(&document, &main, "div", "row", "")?;
-    let again = add(&document, &row, "button", "btn primary", "Reopen the run")?;
-    again.set_attribute("type", "button")?;
-    again.add_event_listener_with_callback("click", &reload(&window)?)?;
-    let fresh = add(&document, &row, "a", "btn", "Restart the lesson")?;
-    let afresh = address
+    let reopen = add(&document, &row, "button", "btn primary", "Reopen the run")?;
+    reopen.set_attribute("type", "button")?;
+    reopen.add_event_listener_with_callback("click", &reload(&window)?)?;
+    let restart = add(&document, &row, "a", "btn", "Restart the lesson")?;
+    let lesson_address = address
         .split_once('?')
         .map_or(address.as_str(), |(lesson, _)| lesson);
-    fresh.set_attribute("href", afresh)?;
+    restart.set_attribute("href", lesson_address)?;
     let home = add(&document, &row, "a", "btn quiet", "All lessons")?;
     home.set_attribute("href", "#/")?;
     // Both links change only the fragment, which does not reload the page by itself.

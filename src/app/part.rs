@@ -9,7 +9,7 @@ use crate::lesson_page::tools::Tools;
 
 /// A table of functions that loads on demand.
 pub trait Lazy: 'static {
-    /// Loads it, unless that has been done.
+    /// Loads the table, unless that has been done.
     fn load() -> impl Future<Output = Result<&'static Self, Unloaded>>;
 
     /// The table, if it was loaded in advance. It is then part of the first frame.
@@ -21,7 +21,7 @@ pub trait Lazy: 'static {
 /// Properties of a lazily loaded part.
 #[derive(Properties)]
 pub struct Props<T: Lazy = Tools> {
-    /// Makes its contents, once they have loaded.
+    /// Renders the part's contents from the table, once that has loaded.
     pub content: Callback<&'static T, Html>,
 }
 

@@ -20,7 +20,7 @@ const FILE_NAME: &str = "faultline-progress.json";
 /// The dialog's contents. Progress cannot be reset from within a lesson, because the open lesson
 /// would save its progress again.
 pub fn content(site: &Site, can_reset: bool) -> Html {
-    html! { <Keeping site={site.clone()} {can_reset} /> }
+    html! { <BackupForm site={site.clone()} {can_reset} /> }
 }
 
 /// Downloads a backup; false if the browser cannot.
@@ -43,32 +43,32 @@ struct Props {
 
 /// The dialog's status message or confirmation prompt.
 #[derive(Clone, Default, PartialEq)]
-enum Said {
+enum Status {
     #[default]
     Nothing,
     Done(String),
     Failed(String),
     /// Asks for confirmation before progress is reset.
-    Sure,
+    ConfirmReset,
 }
 
 #[component]
-fn Keeping(props: &Props) -> Html {
+fn BackupForm(props: &Props) -> Html {
     let site = &props.site;
-    let said = use_state(Said::default);
-    let button = |id: &'static str, class: &'static str, words: &'static str| {
+    let status = use_state(Status::default);
+    let button = |id: &'static str, class: &'static str, text: &'static str| {
         el("button")
             .class(class)
             .id(id)
             .set("type", "button")
-            .text(words)
+            .text(text)
     };
     let mut done = 0;
-    let mut all = 0;
+    let mut total = 0;
     let [mut open, mut viewed, mut solved] = [0; 3];
     for lesson in &course().lessons {
         let progress = site.progress.of(&lesson.slug);
-        all += lesson.steps.len();
+        total += lesson.steps.len();
         done += progress.steps_done(lesson);
         open += progress.count(lesson, Standing::Open);
         viewed += progress.count(lesson, Standing::Viewed);
@@ -83,76 +83,79 @@ fn Keeping(props: &Props) -> Html {
     });
     let on_save = {
         let progress = site.progress.clone();
-        let said = said.clone();
+        let status = status.clone();
         Callback::from(move |_: MouseEvent| {
-            said.set(if save(&progress) {
-                Said::Done(format!("Saved as {FILE_NAME}."))
+            status.set(if save(&progress) {
+                Status::Done(format!("Saved as {FILE_NAME}."))
             } else {
-                Said::Failed("Your browser blocked the download.".into())
+                Status::Failed("Your browser blocked the download.".into())
             });
         })
     };
     let on_pick = {
         let site = site.clone();
-        let said = said.clone();
+        let status = status.clone();
         Callback::from(move |event: Event| {
             let field = event.target_unchecked_into::<HtmlInputElement>();
             let file = field.files().and_then(|files| files.get(0));
             field.set_value("");
             if let Some(file) = file {
                 let site = site.clone();
-                let said = said.clone();
+                let status = status.clone();
                 spawn_local(async move {
-                    said.set(match take_over(&site, &file).await {
-                        Ok(words) => Said::Done(words),
-                        Err(why) => Said::Failed(why),
+                    status.set(match restore_backup(&site, &file).await {
+                        Ok(message) => Status::Done(message),
+                        Err(why) => Status::Failed(why),
                     });
                 });
             }
         })
     };
     let ask = {
-        let said = said.clone();
-        Callback::from(move |_: MouseEvent| said.set(Said::Sure))
+        let status = status.clone();
+        Callback::from(move |_: MouseEvent| status.set(Status::ConfirmReset))
     };
-    let forget = {
+    let on_reset = {
         let on_all = site.on_all_progress.clone();
-        let said = said.clone();
+        let status = status.clone();
         Callback::from(move |_: MouseEvent| {
             results::reset();
             super::journey::forget_bookmarks();
             on_all.emit(Progress::default());
-            said.set(Said::Done(
+            status.set(Status::Done(
                 "Progress reset. Every lesson will start from the beginning.".to_owned(),
             ));
         })
     };
-    let keep = {
-        let said = said.clone();
-        Callback::from(move |_: MouseEvent| said.set(Said::Nothing))
+    let on_cancel = {
+        let status = status.clone();
+        Callback::from(move |_: MouseEvent| status.set(Status::Nothing))
     };
-    let words = match &*said {
-        Said::Done(words) => el("p").id("kept").set("role", "status").text(words.clone()),
-        Said::Failed(why) => el("p")
+    let message = match &*status {
+        Status::Done(message) => el("p")
+            .id("kept")
+            .set("role", "status")
+            .text(message.clone()),
+        Status::Failed(why) => el("p")
             .id("kept")
             .class("fault")
             .set("role", "alert")
             .text(why.clone()),
         _ => el("p").id("kept").set("role", "status"),
     };
-    let sure = (*said == Said::Sure).then(|| {
+    let confirmation = (*status == Status::ConfirmReset).then(|| {
         let ask = el("p").text(
             "Clear all completed steps, answers, solved goals and best scores on this device? Your \
              programs, edited lessons and stories will be kept.",
         );
-        let ways = el("p").class("row").children([
-            button("forget-yes", "btn", "Reset progress").on_click(forget),
-            button("forget-no", "btn", "Cancel").on_click(keep),
+        let actions = el("p").class("row").children([
+            button("forget-yes", "btn", "Reset progress").on_click(on_reset),
+            button("forget-no", "btn", "Cancel").on_click(on_cancel),
         ]);
         el("div")
             .set("role", "group")
             .set("aria-label", "Are you sure?")
-            .children([ask, ways])
+            .children([ask, actions])
     });
     let field = el("input")
         .id("open-progress")
@@ -166,7 +169,7 @@ fn Keeping(props: &Props) -> Html {
     let part = |children: [El; 2]| el("section").class("share-part").children(children);
     el("div")
         .child(el("p").text(format!(
-            "You have completed {done} of {all} steps. Your work is saved only in this browser."
+            "You have completed {done} of {total} steps. Your work is saved only in this browser."
         )))
         .child_some(exercises)
         .child(part([
@@ -180,11 +183,11 @@ fn Keeping(props: &Props) -> Html {
             el("p").class("muted").child(label),
             el("p").child(field),
         ]))
-        .child(words)
+        .child(message)
         .child_some(props.can_reset.then(|| {
             part([
                 el("p").child(button("forget", "btn", "Reset progress\u{2026}").on_click(ask)),
-                el("div").child_some(sure),
+                el("div").child_some(confirmation),
             ])
         }))
         .into()
@@ -205,7 +208,7 @@ async fn read(file: &web_sys::File) -> Result<Backup, String> {
     Backup::from_text(&text).map_err(|why| why.to_string())
 }
 
-fn steps_in(progress: &Progress) -> usize {
+fn count_done_steps(progress: &Progress) -> usize {
     progress
         .lessons()
         .map(|(_, lesson)| lesson.done.len())
@@ -213,7 +216,7 @@ fn steps_in(progress: &Progress) -> usize {
 }
 
 /// Merges a backup or a progress file into this browser's storage, and returns a status message.
-async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> {
+async fn restore_backup(site: &Site, file: &web_sys::File) -> Result<String, String> {
     let backup = read(file).await.map_err(|why| {
         format!("{why} Your work is unchanged. Backups are saved as {FILE_NAME}.")
     })?;
@@ -228,11 +231,11 @@ async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> 
     );
     let mut progress = (*site.progress).clone();
     progress.merge(super::stored_progress());
-    let brought = backup.progress.clone().migrated(course());
-    let steps_brought = steps_in(&brought);
-    progress.merge(brought);
-    let steps = steps_in(&progress);
-    if restored.is_ok() && (!had_new_work || had_only_steps && steps == steps_brought) {
+    let imported = backup.progress.clone().migrated(course());
+    let steps_imported = count_done_steps(&imported);
+    progress.merge(imported);
+    let steps = count_done_steps(&progress);
+    if restored.is_ok() && (!had_new_work || had_only_steps && steps == steps_imported) {
         // The backup holds all the work in this browser. Save the merged progress first, so that
         // the record of the backup covers it.
         storage::write(progress::KEY, &progress.to_string());

@@ -1,4 +1,5 @@
-//! A lesson's prose as elements. `faultline_exports::html` writes them, and escapes every text.
+//! A lesson's prose as elements. `faultline_exports::html` writes the markup, and escapes all text
+//! in it.
 
 use faultline_curriculum::{Block, Inline, Step};
 use faultline_exports::html;

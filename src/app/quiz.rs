@@ -49,6 +49,7 @@ pub(crate) struct Quiz {
     questions: Vec<Question>,
     index: usize,
     tries: Tries,
+    /// The ids of the questions that were answered correctly on the second try.
     corrected: Vec<String>,
     /// The id of what gets the focus after the next render.
     focus: Option<&'static str>,
@@ -57,7 +58,7 @@ pub(crate) struct Quiz {
 pub(crate) enum Msg {
     Choose(usize),
     /// Moves on from an answer.
-    Onward,
+    Next,
     Skip,
 }
 
@@ -66,14 +67,16 @@ impl Component for Quiz {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let turn = || (js_sys::Math::random() * 1e6) as usize;
-        let shown = |asked: &Asked| match ctx.props().setting {
-            Setting::Review if asked.is_edited => reordered_with_care(&asked.question, turn()),
-            Setting::Review => reordered(&asked.question, turn()),
-            Setting::Lesson => asked.question.clone(),
+        let random_order = || (js_sys::Math::random() * 1e6) as usize;
+        let arrange = |entry: &Asked| match ctx.props().setting {
+            Setting::Review if entry.is_edited => {
+                reordered_with_care(&entry.question, random_order())
+            }
+            Setting::Review => reordered(&entry.question, random_order()),
+            Setting::Lesson => entry.question.clone(),
         };
         Self {
-            questions: ctx.props().questions.iter().map(shown).collect(),
+            questions: ctx.props().questions.iter().map(arrange).collect(),
             focus: Some("quiz-ask"),
             ..Self::default()
         }
@@ -86,8 +89,8 @@ impl Component for Quiz {
         let was_final = self.tries.verdict(question).is_final();
         match msg {
             Msg::Choose(_) if was_final => return false,
-            Msg::Choose(place) => {
-                match self.tries.choose(question, place) {
+            Msg::Choose(option) => {
+                match self.tries.choose(question, option) {
                     Some(false) if copy::current().is_some() => {
                         results::note_miss_in_copy(slug, question)
                     }
@@ -109,13 +112,13 @@ impl Component for Quiz {
                     dom::show_soon("#quiz-feedback");
                 }
             }
-            Msg::Onward if !was_final => return false,
-            Msg::Onward if self.index + 1 < props.questions.len() => {
+            Msg::Next if !was_final => return false,
+            Msg::Next if self.index + 1 < props.questions.len() => {
                 self.index += 1;
                 self.tries = Tries::default();
                 self.focus = Some("quiz-ask");
             }
-            Msg::Onward | Msg::Skip => props.on_end.emit(self.corrected.clone()),
+            Msg::Next | Msg::Skip => props.on_end.emit(self.corrected.clone()),
         }
         true
     }
@@ -144,7 +147,7 @@ impl Component for Quiz {
         } else {
             place = format!("Check yourself \u{b7} {place}");
         }
-        let ask = el("h3")
+        let prompt = el("h3")
             .id("quiz-ask")
             .set("tabindex", "-1")
             .child(el("small").class("muted").text(place))
@@ -156,15 +159,15 @@ impl Component for Quiz {
         el("div")
             .class("quiz")
             .set("tabindex", "-1")
-            .on_key_down(ctx.link().batch_callback(|event| press(&event)))
-            .children([ask, options, self.feedback(question), self.buttons(ctx)])
+            .on_key_down(ctx.link().batch_callback(|event| message_for_key(&event)))
+            .children([prompt, options, self.feedback(question), self.buttons(ctx)])
             .into()
     }
 }
 
 impl Quiz {
-    fn option(&self, ctx: &Context<Self>, question: &Question, place: usize) -> El {
-        let (class, mark) = match self.tries.mark(question, place) {
+    fn option(&self, ctx: &Context<Self>, question: &Question, index: usize) -> El {
+        let (class, mark) = match self.tries.mark(question, index) {
             Some(true) => ("btn right", Some(Icon::Check)),
             Some(false) => ("btn wrong", Some(Icon::Cross)),
             None => ("btn", None),
@@ -176,12 +179,12 @@ impl Quiz {
             // Use `aria-disabled`, because a disabled button would lose the focus, and the quiz's
             // keys would stop working.
             .set_some("aria-disabled", mark.map(|_| "true"))
-            .on_click(ctx.link().callback(move |_| Msg::Choose(place)))
-            .child(el("b").text(LETTERS[place]))
+            .on_click(ctx.link().callback(move |_| Msg::Choose(index)))
+            .child(el("b").text(LETTERS[index]))
             .child(
                 el("span")
                     .class("space")
-                    .text(unbroken(&question.options[place])),
+                    .text(unbroken(&question.options[index])),
             )
             .child_some(mark.map(icon))
     }
@@ -213,21 +216,21 @@ impl Quiz {
         let question = &self.questions[self.index];
         let is_final = self.tries.verdict(question).is_final();
         let is_over = is_final && self.index + 1 == props.questions.len();
-        let onward = if is_over { finish } else { "Next question" };
-        let onward = button_of("black", onward)
+        let next = if is_over { finish } else { "Next question" };
+        let next = button_of("black", next)
             .id("quiz-next")
             .flag("hidden", !is_final)
-            .on_click(ctx.link().callback(|_| Msg::Onward));
+            .on_click(ctx.link().callback(|_| Msg::Next));
         let skip = button_of("btn quiet", skip)
             .id("quiz-skip")
             .flag("hidden", is_over)
             .on_click(ctx.link().callback(|_| Msg::Skip));
-        el("div").class("row").children([onward, skip])
+        el("div").class("row").children([next, skip])
     }
 }
 
 /// Maps a key press to a message while the quiz has the focus.
-fn press(event: &KeyboardEvent) -> Option<Msg> {
+fn message_for_key(event: &KeyboardEvent) -> Option<Msg> {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
@@ -236,10 +239,10 @@ fn press(event: &KeyboardEvent) -> Option<Msg> {
         // Ignore auto-repeat, or holding Enter would skip the explanation.
         "Enter" if event.repeat() => None,
         _ => {
-            let place = LETTERS
+            let index = LETTERS
                 .iter()
                 .position(|letter| letter.eq_ignore_ascii_case(&key));
-            Some(Msg::Choose(place?))
+            Some(Msg::Choose(index?))
         }
     };
     event.prevent_default();

@@ -20,16 +20,16 @@ thread_local! {
 
 /// Saves how a goal ended, unless a better result is known.
 pub fn note_goal(slug: &str, id: &str, result: GoalResult) {
-    let mut news = Results::default();
-    news.note_goal(id, result);
-    save(slug, news);
+    let mut update = Results::default();
+    update.note_goal(id, result);
+    save(slug, update);
 }
 
 /// Saves an answer to a closing question.
 pub(crate) fn note_answer(slug: &str, id: &str, is_right: bool) {
-    let mut news = Results::default();
-    news.note_answer(id, is_right);
-    save(slug, news);
+    let mut update = Results::default();
+    update.note_answer(id, is_right);
+    save(slug, update);
 }
 
 /// Saves a wrong answer together with its question, which the course may not have.
@@ -90,17 +90,17 @@ pub(crate) fn reset() {
 fn read(slug: &str) -> Results {
     let mut results = storage::read(&results::key(slug), Results::parse);
     UNSAVED.with_borrow(|unsaved| {
-        for (_, news) in unsaved.iter().filter(|(own, _)| own == slug) {
-            results.merge(news.clone());
+        for (_, update) in unsaved.iter().filter(|(lesson, _)| lesson == slug) {
+            results.merge(update.clone());
         }
     });
     results
 }
 
-fn save(slug: &str, news: Results) {
-    let saved = news.save(&Local, slug);
+fn save(slug: &str, update: Results) {
+    let saved = update.save(&Local, slug);
     if saved.is_err() {
-        UNSAVED.with_borrow_mut(|unsaved| unsaved.push((slug.to_owned(), news)));
+        UNSAVED.with_borrow_mut(|unsaved| unsaved.push((slug.to_owned(), update)));
     }
     storage::report(saved);
 }

@@ -11,7 +11,7 @@ use yew::Callback;
 use super::backup_offer;
 
 /// The warning shown when storage is full or disabled.
-const OFF: &str = "Your work cannot be saved, because this browser's storage is full or \
+const UNAVAILABLE: &str = "Your work cannot be saved, because this browser's storage is full or \
      disabled. Before you close the page, copy your program or a link to your run.";
 const CORRUPT: &str = "Some saved data could not be read. It has been set aside rather than \
      deleted, and is included in backups.";
@@ -19,16 +19,16 @@ const CORRUPT: &str = "Some saved data could not be read. It has been set aside 
 thread_local! {
     /// The warnings that have been shown. This and the callback below are global, like the storage
     /// whose failures they report.
-    static SAID: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
-    static ON_TROUBLE: RefCell<Callback<String>> = RefCell::new(Callback::noop());
+    static SHOWN_WARNINGS: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
+    static ON_WARNING: RefCell<Callback<String>> = RefCell::new(Callback::noop());
 }
 
 /// Sets the callback that reports storage failures.
-pub fn on_trouble(notify: Callback<String>) {
-    ON_TROUBLE.with(|slot| *slot.borrow_mut() = notify);
+pub fn on_warning(notify: Callback<String>) {
+    ON_WARNING.with(|slot| *slot.borrow_mut() = notify);
 }
 
-/// Reads a value by `parse`; the default where there is none or it cannot be read.
+/// Reads and parses a value. Returns the default if the value is missing or cannot be parsed.
 pub fn read<T: Default>(key: &str, parse: fn(&str) -> Option<T>) -> T {
     let Some(text) = get(key) else {
         return T::default();
@@ -37,7 +37,7 @@ pub fn read<T: Default>(key: &str, parse: fn(&str) -> Option<T>) -> T {
         if recovery::set_aside(&Local, key, &text).is_ok() {
             Local.remove(key);
         }
-        say(CORRUPT);
+        warn_once(CORRUPT);
         T::default()
     })
 }
@@ -60,7 +60,7 @@ pub(crate) fn measured(key: &str) -> Measured<'static> {
 /// Warns the learner if a save failed.
 pub fn report(saved: Result<(), Full>) {
     if saved.is_err() {
-        say(OFF);
+        warn_once(UNAVAILABLE);
     }
 }
 
@@ -68,7 +68,7 @@ fn get(key: &str) -> Option<String> {
     match storage().map(|storage| storage.get_item(key)) {
         Some(Ok(text)) => text,
         _ => {
-            say(OFF);
+            warn_once(UNAVAILABLE);
             None
         }
     }
@@ -111,9 +111,9 @@ fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok().flatten()
 }
 
-fn say(what: &'static str) {
-    if !SAID.with_borrow(|said| said.contains(&what)) {
-        SAID.with_borrow_mut(|said| said.push(what));
-        ON_TROUBLE.with(|notify| notify.borrow().emit(what.to_owned()));
+fn warn_once(warning: &'static str) {
+    if !SHOWN_WARNINGS.with_borrow(|shown| shown.contains(&warning)) {
+        SHOWN_WARNINGS.with_borrow_mut(|shown| shown.push(warning));
+        ON_WARNING.with(|notify| notify.borrow().emit(warning.to_owned()));
     }
 }

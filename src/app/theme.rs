@@ -2,7 +2,7 @@
 
 use faultline_view::theme::Theme;
 
-/// The name under which the reader's choice is kept.
+/// The storage key of the reader's choice of theme.
 pub const KEY: &str = "faultline.theme";
 
 /// Sets the theme on the document, where the style sheet reads it.

@@ -22,7 +22,7 @@ use crate::workspace::canvas::Canvas;
 /// Time budget for one task. It is small because on a phone the last batch of events takes several
 /// times as long, and the task must still stay below 50 ms.
 const SLICE_MS: f64 = 5.0;
-const BITE_EVENTS_MAX: u64 = 64;
+const MAX_BATCH_EVENTS: u64 = 64;
 
 /// Warms up the parsing of a run's parameters. For the studio, this starts the default design and
 /// then parses the run's own, and both results are cached.
@@ -47,7 +47,7 @@ pub async fn settle(session: &mut Session) {
             if session.settle(events).reached {
                 return;
             }
-            events = BITE_EVENTS_MAX.min(events + 1);
+            events = MAX_BATCH_EVENTS.min(events + 1);
         }
     }
 }
@@ -61,18 +61,18 @@ pub async fn stage(session: &Session) {
     dom::yield_to_browser().await;
     mechanism::paint(&view, ANY_SIZE, &session.focus(), &mut list);
     dom::yield_to_browser().await;
-    paint_unseen(&list);
+    paint_off_screen(&list);
     dom::yield_to_browser().await;
     Stage::new([(&view, ANY_SIZE)], &[]).paint([&mut list]);
     dom::yield_to_browser().await;
-    paint_unseen(&list);
+    paint_off_screen(&list);
     dom::yield_to_browser().await;
     black_box(sentences::mechanism(&view));
     dom::yield_to_browser().await;
 }
 
 /// Paints on a detached canvas, which also makes the browser prepare the fonts.
-fn paint_unseen(list: &DisplayList) {
+fn paint_off_screen(list: &DisplayList) {
     let element = dom::document().create_element("canvas").ok();
     if let Some(canvas) = element.and_then(|element| Canvas::new(element.unchecked_into())) {
         canvas.paint(list, &Theme::LIGHT);
@@ -83,7 +83,8 @@ fn paint_unseen(list: &DisplayList) {
 pub async fn markup(children: Html) {
     dom::yield_to_browser().await;
     if let Ok(root) = dom::document().create_element("div") {
-        let app = yew::Renderer::<Unseen>::with_root_and_props(root, Props { children }).render();
+        let app =
+            yew::Renderer::<OffScreen>::with_root_and_props(root, Props { children }).render();
         dom::yield_to_browser().await;
         app.destroy();
     }
@@ -96,6 +97,6 @@ struct Props {
 }
 
 #[component]
-fn Unseen(props: &Props) -> Html {
+fn OffScreen(props: &Props) -> Html {
     props.children.clone()
 }

@@ -15,7 +15,7 @@ use crate::lazy::lazy;
 
 /// The open copy's data, as the rest of the page uses it.
 pub struct OpenCopy {
-    /// The code in its address.
+    /// The encoded edits, as they appear in the copy's address.
     pub code: String,
     /// Files of the folder `course`, by name.
     pub files: Vec<(String, Vec<u8>)>,
@@ -46,7 +46,7 @@ pub fn current() -> Option<Rc<OpenCopy>> {
 /// The copy's version of a file, if it has one.
 pub fn file(name: &str) -> Option<Vec<u8>> {
     let copy = current()?;
-    let (_, bytes) = copy.files.iter().find(|(own, _)| own == name)?;
+    let (_, bytes) = copy.files.iter().find(|(file_name, _)| file_name == name)?;
     Some(bytes.clone())
 }
 

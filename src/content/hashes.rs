@@ -1,4 +1,5 @@
-//! Loads the code of the system `sharding` that its first lesson can open without.
+//! Loads the well-known hash functions of the system `sharding`. They are a separate download,
+//! because the system's first lesson can open without them.
 //!
 //! Only a lesson that does not use this code may [`defer`] it. Anything that can then put another
 //! run on the stage, such as the tools, a link, a goal or a sweep, waits for [`stop_deferring`].
@@ -31,16 +32,16 @@ lazy! { known_hashes:
 /// Puts the loading off, unless something that can change a run has loaded already.
 pub async fn defer() -> Result<(), Unloaded> {
     IS_DEFERRED.set(true);
-    catch_up().await
+    load_if_due().await
 }
 
 /// Loads the part if a lesson has deferred it, and keeps later lessons from doing so.
 pub async fn stop_deferring() -> Result<(), Unloaded> {
     MAY_DEFER.set(false);
-    catch_up().await
+    load_if_due().await
 }
 
-async fn catch_up() -> Result<(), Unloaded> {
+async fn load_if_due() -> Result<(), Unloaded> {
     if IS_DEFERRED.get() && !MAY_DEFER.get() {
         load().await?;
     }

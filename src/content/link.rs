@@ -17,6 +17,7 @@ use crate::lazy::lazy;
 
 type Loading = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, Unloaded>>>>;
 
+/// The entry points of the lazily loaded link decoders.
 pub struct Reader {
     pub read: fn(&Address, &Lesson) -> Result<LinkContents, LinkError>,
     pub feedback: fn(&str) -> Option<Feedback>,
@@ -48,10 +49,10 @@ lazy! { link:
 /// site without solutions can leave scenarios out.
 async fn with_programs(system: &'static SystemInfo) -> Result<&'static SystemInfo, Unloaded> {
     // Cached because a system is `'static` and never freed, and a story's preview reopens often.
-    static MADE: Mutex<Vec<&SystemInfo>> = Mutex::new(Vec::new());
-    let made = || MADE.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(known) = made().iter().find(|known| known.name == system.name) {
-        return Ok(known);
+    static CACHE: Mutex<Vec<&SystemInfo>> = Mutex::new(Vec::new());
+    let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(cached) = cache().iter().find(|cached| cached.name == system.name) {
+        return Ok(cached);
     }
     let scenarios = system.playground.scenarios;
     if system.protocol.is_some() || scenarios.iter().all(|scenario| scenario.code.is_empty()) {
@@ -73,7 +74,7 @@ async fn with_programs(system: &'static SystemInfo) -> Result<&'static SystemInf
         code: system.code.as_ref().map(|code| CodeSpec { ..*code }),
         ..*system
     }));
-    made().push(system);
+    cache().push(system);
     Ok(system)
 }
 

@@ -59,7 +59,7 @@ pub fn Catalogue(props: &Props) -> Html {
             };
             (status, el("div").child_some(cards).child(lessons).into())
         }
-        Err(instead) => (String::new(), instead.into()),
+        Err(placeholder) => (String::new(), placeholder.into()),
         Ok(corpus) => {
             let index = INDEX.get_or_init(|| Index::new(corpus));
             let hits = index.search(&query);
@@ -93,14 +93,14 @@ pub fn Catalogue(props: &Props) -> Html {
 /// A button that scrolls to a track. An anchor link would not work, because the site routes by URL
 /// fragment.
 fn track_link(track: &'static Track) -> El {
-    let go = |_| {
+    let scroll_to_track = |_| {
         let id = format!("track-{}", track.id);
         if let Some(section) = dom::document().get_element_by_id(&id) {
             dom::focus(&id);
             section.scroll_into_view();
         }
     };
-    button_of("plain", track.title.as_str()).on_click(Callback::from(go))
+    button_of("plain", track.title.as_str()).on_click(Callback::from(scroll_to_track))
 }
 
 fn track(props: &Props, track: &'static Track) -> El {

@@ -30,8 +30,8 @@ pub fn Home(props: &Props) -> Html {
     let has_pictures = use_loaded("thumbnails.bin", &thumbnail::ALL, true).is_ok();
     let reviewer = use_state(|| None::<Reviewer>);
     let loaded = reviewer.setter();
-    use_effect_with(crate::app::results::may_exist(), move |&is_wanted| {
-        if is_wanted {
+    use_effect_with(crate::app::results::may_exist(), move |&may_have_results| {
+        if may_have_results {
             spawn_local(async move { loaded.set(review::load().await.ok()) });
         }
     });
@@ -58,8 +58,10 @@ pub fn Home(props: &Props) -> Html {
     // Defer the catalogue until the first screen is drawn. Until then, an empty placeholder keeps
     // the later sections below the fold.
     let has_catalogue = use_state(|| false);
-    let shown = has_catalogue.setter();
-    use_memo((), |()| Timeout::new(0, move || shown.set(true)));
+    let set_has_catalogue = has_catalogue.setter();
+    use_memo((), |()| {
+        Timeout::new(0, move || set_has_catalogue.set(true))
+    });
     let has_paths = *has_catalogue;
     use_effect(move || {
         if has_paths && std::mem::take(&mut *wants_paths.borrow_mut()) {
@@ -96,15 +98,15 @@ pub fn Home(props: &Props) -> Html {
 
 /// The tour beneath a returning learner's progress.
 fn second_screen(tour: Html) -> El {
-    let words = el("div")
+    let intro = el("div")
         .class("promise")
         .child(el("h2").text("Try an idea"))
         .child(el("p").text("Choose a system, break it and see what it does."));
-    el("section").class("front again").child(words).child(tour)
+    el("section").class("front again").child(intro).child(tour)
 }
 
 fn teaching() -> El {
-    let words =
+    let intro =
         el("div")
             .child(el("h2").text("Teaching a class?"))
             .child(el("p").text(
@@ -113,7 +115,7 @@ fn teaching() -> El {
     let link = |address: &'static str| el("a").class("btn").set("href", address);
     el("section")
         .class("teaching")
-        .child(words)
+        .child(intro)
         .child(link("#/teach").text("For instructors"))
         .child(link("join/").id("join-room").text("Join a room"))
 }

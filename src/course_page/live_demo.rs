@@ -52,6 +52,7 @@ pub enum Msg {
 pub struct LiveDemo {
     running: Option<Running>,
     has_failed: bool,
+    /// The function that describes a move's result, once its code has loaded.
     answerer: Option<Answerer>,
     stage: NodeRef,
     watches: Option<(StageWatch, Option<ScreenWatch>)>,
@@ -168,9 +169,9 @@ impl LiveDemo {
 
     /// Makes a move, and starts loading the code that describes its result. That code is not needed
     /// until the move takes effect, and a failed load is retried at the next move.
-    fn make_move(&self, ctx: &Context<Self>, make: impl FnOnce(&mut tour::LiveDemo)) {
+    fn make_move(&self, ctx: &Context<Self>, apply: impl FnOnce(&mut tour::LiveDemo)) {
         if let Some(running) = &self.running {
-            make(&mut running.state.borrow_mut());
+            apply(&mut running.state.borrow_mut());
         }
         if self.answerer.is_none() {
             let load = async { Msg::Answerer(load_answerer().await.ok()) };
@@ -201,7 +202,7 @@ impl LiveDemo {
         let state = self.running.as_ref().map(|running| running.state.borrow());
         let caption = state.as_ref().map(|state| state.caption());
         let answer = state.as_ref().and_then(|state| state.answer());
-        let words = el("span")
+        let status = el("span")
             .id("live-status")
             .set("role", "status")
             .child(el("span").text(format!("{} ", caption.unwrap_or(demo.introduction))))
@@ -210,7 +211,7 @@ impl LiveDemo {
             .id("live-lesson")
             .set("href", Address::lesson(demo.lesson).to_string())
             .text("See the lesson");
-        el("p").class("demo-words").child(words).child(link)
+        el("p").class("demo-words").child(status).child(link)
     }
 
     fn controls(&self, ctx: &Context<Self>) -> El {

@@ -1,4 +1,4 @@
-//! A file of the course that is fetched when it is first needed, and kept from then on.
+//! A hook that fetches a file of the course when it is first needed, and caches it.
 
 use std::sync::OnceLock;
 
@@ -10,27 +10,27 @@ use crate::app::el::{El, button_of, el};
 use crate::content;
 
 /// Returns the file's contents, or a placeholder to show until they have loaded. Nothing is fetched
-/// until `is_wanted` is true.
+/// until `is_needed` is true.
 #[hook]
 pub fn use_loaded<T>(
     file: &'static str,
-    kept: &'static OnceLock<T>,
-    is_wanted: bool,
+    cache: &'static OnceLock<T>,
+    is_needed: bool,
 ) -> Result<&'static T, El>
 where
     T: DeserializeOwned + 'static,
 {
     let has_failed = use_state(|| false);
     let failed = has_failed.setter();
-    use_effect_with(is_wanted && !*has_failed, move |&fetches| {
-        if fetches && kept.get().is_none() {
+    use_effect_with(is_needed && !*has_failed, move |&should_fetch| {
+        if should_fetch && cache.get().is_none() {
             spawn_local(async move {
                 let fetched = content::fetch(file).await;
-                failed.set(fetched.map(|value| kept.get_or_init(|| value)).is_err());
+                failed.set(fetched.map(|value| cache.get_or_init(|| value)).is_err());
             });
         }
     });
-    kept.get().ok_or_else(|| {
+    cache.get().ok_or_else(|| {
         if *has_failed {
             let retry = Callback::from(move |_| has_failed.set(false));
             el("p")

@@ -93,7 +93,7 @@ fn page(site: &Site, address: &Address) -> Html {
             )
         }
     };
-    html! { <>{ header(site, Some(entry)) }{ main }<Foot site={site.clone()} /></> }
+    html! { <>{ header(site, Some(entry)) }{ main }<Footer site={site.clone()} /></> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -156,7 +156,7 @@ fn notices_link() -> El {
 
 /// The footer: a privacy statement, the glossary's link and the button for backups.
 #[component]
-fn Foot(props: &Props) -> Html {
+fn Footer(props: &Props) -> Html {
     let open = use_state(|| false);
     let show = open.clone();
     let hide = open.clone();

@@ -69,12 +69,12 @@ fn card(props: &Props, journey: &Journey, path: Option<&'static Path>) -> El {
         .child(el("small").text(journey.standing(&lessons)))
 }
 
-/// A path's lessons in order, and the way into the next of them.
+/// A path's lessons in order, with a link to the one to take next.
 pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
     let lessons = journey.lessons(Some(path));
     let next = journey.next_on(path);
     let is_begun = lessons.iter().any(|lesson| journey.is_begun(lesson));
-    let way_in = match next {
+    let start_link = match next {
         Some(lesson) => el("a")
             .class("btn")
             .id("follow-path")
@@ -91,7 +91,7 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
         .all(|lesson| lesson.opening.system == "studio");
     let about = el("div")
         .child(el("h2").text(path.title.as_str()))
-        .child(way_in)
+        .child(start_link)
         .child_some(is_in_studio.then(free_design));
     let tiles = lessons.into_iter().map(LessonEntry).map(|lesson| {
         let is_next = next.map(LessonEntry) == Some(lesson);
@@ -105,14 +105,14 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
 
 /// The message for a finished path. "These questions" are those on the lesson tiles beside it.
 fn finished(journey: &Journey, chosen_path: &'static ChosenPath) -> El {
-    let words = "You have finished this path, and can now answer each of these questions.";
+    let message = "You have finished this path, and can now answer each of these questions.";
     let next = journey.next_path(outline::of_course());
     let next = next.map(|next| {
         next_path::link(journey, chosen_path, next)
             .class("btn")
             .id("follow-path")
     });
-    el("div").child(el("p").text(words)).child_some(next)
+    el("div").child(el("p").text(message)).child_some(next)
 }
 
 fn free_design() -> El {

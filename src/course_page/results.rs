@@ -56,13 +56,13 @@ pub fn view(
 
 /// The text that matched, with the matching words marked.
 fn reason(hit: &Hit<'static>) -> El {
-    let place = match hit.field {
+    let prefix = match hit.field {
         Field::Title => "Title: ",
         Field::Term => "Teaches: ",
         Field::Summary => "Summary: ",
         Field::Text => "In the text: ",
     };
-    let mut reason = el("p").class("reason").child(el("b").text(place));
+    let mut reason = el("p").class("reason").child(el("b").text(prefix));
     let mut end = 0;
     for word in &hit.matches {
         reason = reason

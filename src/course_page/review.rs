@@ -1,4 +1,5 @@
-//! The goals solved, and a short review of what was missed. A first visit does not load this.
+//! The home page's review: the number of solved goals, the goals to try again and a quiz of missed
+//! questions. A first visit does not load this.
 
 use std::rc::Rc;
 
@@ -33,7 +34,7 @@ pub struct Reviewer {
     pub read: fn() -> Review<'static>,
     /// Renders the review section, given a callback for when the results have changed.
     pub section: fn(Rc<Review<'static>>, Callback<()>) -> Html,
-    /// Notes that a step's question, in the lesson of a slug, has been missed.
+    /// Records that the learner got a step's question wrong, given the lesson's slug and the step.
     pub note_miss: fn(&str, &Step),
 }
 
@@ -56,14 +57,14 @@ struct Props {
 #[component]
 fn Section(props: &Props) -> Html {
     let review = &props.review;
-    let sitting = use_state(|| None::<Result<Rc<[Asked]>, Unloaded>>);
-    let content: Html = match &*sitting {
+    let questions_state = use_state(|| None::<Result<Rc<[Asked]>, Unloaded>>);
+    let content: Html = match &*questions_state {
         Some(Ok(questions)) if !questions.is_empty() => {
-            let sitting = sitting.clone();
+            let questions_state = questions_state.clone();
             let on_change = props.on_change.clone();
             let on_end = Callback::from(move |_: Vec<String>| {
                 dom::focus("review");
-                sitting.set(None);
+                questions_state.set(None);
                 on_change.emit(());
             });
             html! { <Quiz questions={questions.clone()} setting={Setting::Review} {on_end} /> }
@@ -72,12 +73,14 @@ fn Section(props: &Props) -> Html {
             let failure = matches!(other, Some(Err(Unloaded))).then(|| {
                 refused("The questions did not load. Check your connection and try again.".into())
             });
-            let sitting = sitting.clone();
-            let wanted = Rc::clone(review);
+            let questions_state = questions_state.clone();
+            let review_handle = Rc::clone(review);
             let on_begin = Callback::from(move |_| {
-                let sitting = sitting.clone();
-                let wanted = Rc::clone(&wanted);
-                spawn_local(async move { sitting.set(Some(questions(&wanted).await)) });
+                let questions_state = questions_state.clone();
+                let review_handle = Rc::clone(&review_handle);
+                spawn_local(
+                    async move { questions_state.set(Some(questions(&review_handle).await)) },
+                );
             });
             offers(review, on_begin).child_some(failure).into()
         }
@@ -86,7 +89,7 @@ fn Section(props: &Props) -> Html {
     let solved = (solved > 0).then(|| format!("{} solved", pluralise(solved, "goal")));
     let about = el("div")
         .child(el("h2").text("Review"))
-        .child_some(solved.map(|words| el("p").id("goals-solved").text(words)));
+        .child_some(solved.map(|text| el("p").id("goals-solved").text(text)));
     el("section")
         .class("track")
         .id("review")
@@ -125,15 +128,15 @@ fn offers(review: &Review<'static>, on_begin: Callback<MouseEvent>) -> El {
             let link = el("a")
                 .set("href", Address::of_step(&lesson.slug, &goal.id))
                 .text(goal.title.as_str());
-            let standing = results::standing(Some(result));
+            let summary = results::standing(Some(result));
             el("li").child(link).child(
                 el("span")
                     .class("muted")
-                    .text(format!("{title} \u{b7} {standing}")),
+                    .text(format!("{title} \u{b7} {summary}")),
             )
         });
-    let begin = |words| {
-        button_of("btn", words)
+    let begin = |label| {
+        button_of("btn", label)
             .id("review-begin")
             .on_click(on_begin)
     };
@@ -145,17 +148,17 @@ fn offers(review: &Review<'static>, on_begin: Callback<MouseEvent>) -> El {
 
 /// Loads the questions for one sitting.
 async fn questions(review: &Review<'static>) -> Result<Rc<[Asked]>, Unloaded> {
-    let asked = |(lesson, question): &(&'static LessonOutline, Question)| Asked {
+    let entry = |(lesson, question): &(&'static LessonOutline, Question)| Asked {
         slug: lesson.slug.clone(),
         question: question.clone(),
         is_edited: true,
     };
     let edited = review.missed_in_copies().iter().take(MAX_QUESTIONS);
-    let mut all: Vec<_> = edited.map(asked).collect();
+    let mut all: Vec<_> = edited.map(entry).collect();
     let missed = &review.missed[..review.missed.len().min(MAX_QUESTIONS - all.len())];
     for of_lesson in missed.chunk_by(|a, b| a.0.slug == b.0.slug) {
         let mut questions = outline::questions(of_lesson[0].0).await?;
-        questions.retain(|asked| of_lesson.iter().any(|(_, id)| *id == asked.question.id));
+        questions.retain(|entry| of_lesson.iter().any(|(_, id)| *id == entry.question.id));
         all.append(&mut questions);
     }
     Ok(all.into())

@@ -19,7 +19,7 @@ pub fn follow() {
 
 /// Focuses the search field once it exists. The home page draws it only after its first screen.
 fn focus_when_drawn() {
-    let look = || match dom::document().get_element_by_id(FIELD) {
+    let poll = || match dom::document().get_element_by_id(FIELD) {
         Some(field) => {
             dom::focus(FIELD);
             field.scroll_into_view();
@@ -27,5 +27,5 @@ fn focus_when_drawn() {
         None if Address::parse(&dom::fragment()) == Ok(Address::Course) => focus_when_drawn(),
         None => {}
     };
-    Timeout::new(POLL_MS, look).forget();
+    Timeout::new(POLL_MS, poll).forget();
 }

@@ -1,4 +1,5 @@
-//! A lesson's picture: its author's drawing, or else its mechanism as the build has painted it.
+//! A lesson's thumbnail: its author's drawing, or else the picture of its cluster that the build
+//! has painted.
 
 use std::sync::OnceLock;
 
@@ -20,7 +21,7 @@ pub static ALL: OnceLock<Vec<(String, Thumbnail)>> = OnceLock::new();
 pub fn thumbnail(slug: &str, theme: &'static Theme) -> El {
     let mut all = ALL.get().into_iter().flatten();
     let picture: Option<Html> =
-        all.find(|(own, _)| own == slug)
+        all.find(|(lesson, _)| lesson == slug)
             .map(|(_, picture)| match picture {
                 Thumbnail::Svg(svg) => html! { <Drawing svg={svg.as_str()} /> },
                 Thumbnail::Shapes(list) => html! { <Shapes {list} {theme} /> },
@@ -42,9 +43,9 @@ fn Drawing(props: &DrawingProps) -> Html {
     let image = el("img").set("alt", "").node(&node);
     use_effect_with(props.svg, move |&svg| {
         let watch = node.cast::<Element>().and_then(|image| {
-            let mut unseen = Some(svg);
+            let mut pending_svg = Some(svg);
             ScreenWatch::new(&image.parent_element()?, move |is_visible| {
-                if let Some(svg) = unseen.take_if(|_| is_visible) {
+                if let Some(svg) = pending_svg.take_if(|_| is_visible) {
                     let address =
                         format!("data:image/svg+xml,{}", js_sys::encode_uri_component(svg));
                     let _ = image.set_attribute("src", &address);

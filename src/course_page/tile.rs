@@ -1,4 +1,4 @@
-//! A lesson on the map: its picture, title, duration, prerequisites and progress.
+//! A lesson's tile in the catalogue: its picture, title, duration, prerequisites and progress.
 
 use faultline_curriculum::roadmap::Path;
 use faultline_sharing::Address;
@@ -36,23 +36,23 @@ pub fn tile(
     };
     let solved = progress.count(data, Standing::Solved);
     let exercises = data.steps.iter().filter(|step| step.by_code).count();
-    let standing = match (solved, progress.count(data, Standing::Viewed)) {
+    let exercise_status = match (solved, progress.count(data, Standing::Viewed)) {
         (0, 0) => String::new(),
         (0, _) => ", solution viewed".to_owned(),
         _ if solved == exercises => ", solved".to_owned(),
         (_, 0) => format!(", {solved} of {exercises} exercises solved"),
         (_, viewed) => format!(", {solved} solved, {viewed} with the solution viewed"),
     };
-    let outlined = outline::of_course().lesson(&data.slug);
-    let subtitle = outlined.map_or("", |outlined| &outlined.subtitle);
+    let lesson_outline = outline::of_course().lesson(&data.slug);
+    let subtitle = lesson_outline.map_or("", |lesson_outline| &lesson_outline.subtitle);
     let is_solved = |goal: &str| review.is_solved(&data.slug, goal);
-    let goals = outlined
-        .and_then(|outlined| journey.goals_standing(data, &outlined.goals, is_solved))
-        .map(|words| el("small").text(words));
+    let goals = lesson_outline
+        .and_then(|lesson_outline| journey.goals_standing(data, &lesson_outline.goals, is_solved))
+        .map(|text| el("small").text(text));
     let optional = (path.is_none() && outline::of_course().is_optional(&data.slug))
         .then(|| el("span").class("optional").text("Optional"));
     let time = el("small")
-        .text(format!("{time}{standing}"))
+        .text(format!("{time}{exercise_status}"))
         .child_some(optional);
     let required = data
         .requires

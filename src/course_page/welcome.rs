@@ -1,4 +1,4 @@
-//! The top of the home page: the course's promise for a newcomer, and progress for whoever returns.
+//! The top of the home page: an introduction for a newcomer, or a returning learner's progress.
 
 use faultline_curriculum::Lesson;
 use faultline_systems::text::pluralise;
@@ -11,9 +11,9 @@ use crate::app::{Site, dom, next_path};
 use crate::content::LessonEntry;
 
 /// The most lessons in the row of thumbnails.
-const SHOWN_MAX: usize = 9;
+const MAX_THUMBNAILS: usize = 9;
 
-/// The headline and the way into the first lesson, as two items of the first screen's grid.
+/// The headline and the link to the first lesson, as two items of the first screen's grid.
 pub fn introduction(journey: &Journey, first: Option<LessonEntry>) -> [El; 2] {
     let title = dom::course_text("data-title", "Learn distributed systems by breaking them.");
     let description = dom::course_text(
@@ -42,30 +42,30 @@ pub fn progress(site: &Site, journey: &Journey, next: Option<LessonEntry>) -> El
     let path = journey.path();
     let lessons = journey.lessons(path);
     let name = path.map_or("The whole course", |path| &path.title);
-    let standing = format!("{name}: {}.", journey.standing(&lessons));
+    let summary = format!("{name}: {}.", journey.standing(&lessons));
     let position = next.and_then(|next| lessons.iter().position(|own| own.slug == next.0.slug));
     let first = (position
         .unwrap_or(lessons.len())
-        .saturating_sub(SHOWN_MAX / 2))
-    .min(lessons.len().saturating_sub(SHOWN_MAX));
+        .saturating_sub(MAX_THUMBNAILS / 2))
+    .min(lessons.len().saturating_sub(MAX_THUMBNAILS));
     let tile = |lesson: &&'static Lesson| {
         let is_next = next == Some(LessonEntry(lesson));
         progress_picture(site, journey, LessonEntry(lesson)).class_if("tile", is_next, "next")
     };
-    let tiles = lessons.iter().skip(first).take(SHOWN_MAX).map(tile);
-    let words = el("div")
+    let tiles = lessons.iter().skip(first).take(MAX_THUMBNAILS).map(tile);
+    let greeting = el("div")
         .child(el("h1").text("Welcome back."))
-        .child(el("p").id("standing").text(standing));
+        .child(el("p").id("standing").text(summary));
     el("section")
         .class("welcome")
         .set("aria-label", "Where you are")
-        .child(words)
-        .child_some(next.map(|next| onward(site, journey, next)))
+        .child(greeting)
+        .child_some(next.map(|next| continue_link(site, journey, next)))
         .child(el("h2").class("said").text("Your lessons"))
         .child(el("ol").children(tiles))
 }
 
-fn onward(site: &Site, journey: &Journey, LessonEntry(lesson): LessonEntry) -> El {
+fn continue_link(site: &Site, journey: &Journey, LessonEntry(lesson): LessonEntry) -> El {
     let path = journey.next_path(outline::of_course());
     if let Some(next) = path.filter(|(_, first)| first.slug == lesson.slug) {
         return next_path::link(journey, site.chosen_path, next)

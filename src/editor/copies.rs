@@ -36,20 +36,22 @@ pub fn content(open: &Open, handover: &'static Handover) -> Html {
 fn Copies(props: &Props) -> Html {
     let refusal = use_state(String::new);
     let redraw = use_force_update();
-    let here = address_of(&props.slug);
+    let editor_address = address_of(&props.slug);
     let handover = props.handover;
-    let start = |id, words, request: fn() -> Request| {
-        let here = here.clone();
-        button_of("btn", words)
+    let start = |id, text, request: fn() -> Request| {
+        let editor_address = editor_address.clone();
+        button_of("btn", text)
             .id(id)
-            .on_click(Callback::from(move |_| go_with(handover, &here, request())))
+            .on_click(Callback::from(move |_| {
+                go_with(handover, &editor_address, request())
+            }))
     };
     let on_deleted = {
         let open = props.open.clone();
-        let here = here.clone();
+        let editor_address = editor_address.clone();
         Callback::from(move |id: String| {
             if open.as_ref() == Some(&id) {
-                dom::go(&here)
+                dom::go(&editor_address)
             } else {
                 redraw.force_update()
             }
@@ -58,21 +60,21 @@ fn Copies(props: &Props) -> Html {
     let all = saved_copies();
     let copies = all.iter().map(|(saved, edits)| {
         let versions = all.iter().filter(|(_, other)| are_versions(other, edits));
-        let standing = Standing {
+        let status = RowStatus {
             is_open: props.open.as_ref() == Some(&saved.id),
             is_default: versions.count() > 1 && is_default(&all, saved, &edits.lesson),
         };
-        row(saved, edits, standing, &on_deleted)
+        row(saved, edits, status, &on_deleted)
     });
     let stories = earlier_stories(&props.slug);
     let rows: Vec<_> = copies
         .chain(
             stories
                 .into_iter()
-                .map(|story| earlier(story, &here, handover)),
+                .map(|story| legacy_story_row(story, &editor_address, handover)),
         )
         .collect();
-    let words = if rows.is_empty() {
+    let text = if rows.is_empty() {
         "Nothing is saved yet. A copy is saved as soon as you change it."
     } else {
         "These are saved in this browser, and are included in its backups."
@@ -130,7 +132,7 @@ fn Copies(props: &Props) -> Html {
         );
     el("div")
         .class("share")
-        .child(el("p").text(words))
+        .child(el("p").text(text))
         .child(el("ul").class("copies").children(rows))
         .child(another)
         .child(opener)
@@ -146,13 +148,13 @@ fn line(title: String, about: String) -> El {
 }
 
 #[derive(Clone, Copy)]
-struct Standing {
+struct RowStatus {
     is_open: bool,
     /// Whether this is the version that the site's links open, when there are several.
     is_default: bool,
 }
 
-fn row(saved: &Saved, edits: &Edits, standing: Standing, on_deleted: &Callback<String>) -> El {
+fn row(saved: &Saved, edits: &Edits, status: RowStatus, on_deleted: &Callback<String>) -> El {
     let lesson = course()
         .lesson(&edits.lesson)
         .map_or(&edits.lesson, |lesson| &lesson.title);
@@ -168,12 +170,12 @@ fn row(saved: &Saved, edits: &Edits, standing: Standing, on_deleted: &Callback<S
         "not downloaded"
     };
     let about = format!("{kind} {lesson}, {history}, {downloaded}");
-    let shown_title = if standing.is_default {
+    let shown_title = if status.is_default {
         format!("{title} (your default)")
     } else {
         title.clone()
     };
-    let open = if standing.is_open {
+    let open = if status.is_open {
         el("span").class("muted").text("Open now")
     } else {
         el("a")
@@ -197,7 +199,7 @@ fn row(saved: &Saved, edits: &Edits, standing: Standing, on_deleted: &Callback<S
 }
 
 /// A story that an earlier release saved. It stays as it is, and opens as a new one.
-fn earlier(story: Story, here: &str, handover: &'static Handover) -> El {
+fn legacy_story_row(story: Story, editor_address: &str, handover: &'static Handover) -> El {
     let title = if story.title.is_empty() {
         "Untitled story"
     } else {
@@ -207,8 +209,8 @@ fn earlier(story: Story, here: &str, handover: &'static Handover) -> El {
         title.to_owned(),
         "A story from an earlier version of this site".to_owned(),
     );
-    let here = here.to_owned();
+    let editor_address = editor_address.to_owned();
     line.child(button_of("btn", "Open").on_click(Callback::from(move |_| {
-        go_with(handover, &here, Request::Story(story.clone()))
+        go_with(handover, &editor_address, Request::Story(story.clone()))
     })))
 }

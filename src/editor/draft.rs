@@ -13,13 +13,14 @@ use super::{Request, address_of};
 use crate::app::dom;
 use crate::app::storage::{self, Local};
 
-const NOT_HERE: &str = "That copy is not saved in this browser. Open its file or its link instead.";
+const NOT_SAVED_HERE: &str =
+    "That copy is not saved in this browser. Open its file or its link instead.";
 const UNREADABLE: &str =
     "That copy was saved by a newer version of this site. Reload the page to update it.";
 const FORKED: &str = "This copy was changed in another tab too, so both versions have been kept. \
     You will find them under Copies.";
-const EARLIER: &str = "The stories that you wrote here before are under Copies.";
-const WITHHELD: &str = "This site publishes an edited version of the lesson, and the editor starts \
+const LEGACY_STORIES: &str = "The stories that you wrote here before are under Copies.";
+const PUBLISHED_EDITS_WITHHELD: &str = "This site publishes an edited version of the lesson, and the editor starts \
     from the original. To change the published version, open its file under Copies.";
 
 thread_local! {
@@ -34,7 +35,7 @@ pub struct Draft {
     /// Its last saved version; none until it is first changed.
     pub saved: Option<Saved>,
     /// The edits as they were when they were last saved or opened.
-    kept: Edits,
+    baseline: Edits,
     /// Whether the browser has refused to save the latest change.
     pub is_unsaved: bool,
     /// A notice for the author.
@@ -76,7 +77,7 @@ impl Draft {
         let mut notice = match Saved::load(&Local, id) {
             _ if id.is_empty() || named.is_some() => None,
             Some(_) => Some(UNREADABLE.to_owned()),
-            None => Some(NOT_HERE.to_owned()),
+            None => Some(NOT_SAVED_HERE.to_owned()),
         };
         let linked = linked(source, address).unwrap_or_else(|why| {
             notice = Some(format!("The link could not be opened: {why}."));
@@ -88,8 +89,11 @@ impl Draft {
             None => Edits::of(slug),
         };
         let find = |edits: Edits, is_same: &dyn Fn(&Edits, &Edits) -> bool| {
-            let own = copies.iter().find(|(_, own)| is_same(own, &edits)).cloned();
-            own.map_or((None, edits), |(saved, edits)| (Some(saved), edits))
+            let existing = copies
+                .iter()
+                .find(|(_, existing)| is_same(existing, &edits))
+                .cloned();
+            existing.map_or((None, edits), |(saved, edits)| (Some(saved), edits))
         };
         let wants_latest = matches!(request, None | Some(Request::Moment(_)));
         let unsaved = UNSAVED.with_borrow_mut(|all| {
@@ -115,22 +119,24 @@ impl Draft {
             (Some(Request::Folder(folder)), _) => {
                 find(original.edits_of_folder(&folder.0, &folder.1), &Edits::eq)
             }
-            (_, Some(linked)) => find(linked, &|own, linked| own.without_notes() == *linked),
+            (_, Some(linked)) => find(linked, &|existing, linked| {
+                existing.without_notes() == *linked
+            }),
             (_, None) => {
                 let latest = named.or_else(|| copies.first().cloned());
                 latest.map_or_else(|| (None, blank()), |(saved, edits)| (Some(saved), edits))
             }
         });
         if edits.is_empty() && edits.story.is_none() && source.published.is_some() {
-            notice = notice.or(Some(WITHHELD.to_owned()));
+            notice = notice.or(Some(PUBLISHED_EDITS_WITHHELD.to_owned()));
         }
         if copies.is_empty() && request.is_none() && !earlier_stories(slug).is_empty() {
-            notice = notice.or(Some(EARLIER.to_owned()));
+            notice = notice.or(Some(LEGACY_STORIES.to_owned()));
         }
         let mut draft = Self {
             editor: Editor::new(original, edits.clone()),
             saved,
-            kept: edits,
+            baseline: edits,
             is_unsaved,
             notice,
             rival: None,
@@ -143,7 +149,7 @@ impl Draft {
         draft.rival = Rival::of(
             &saved_copies(),
             draft.saved.as_ref(),
-            &draft.kept,
+            &draft.baseline,
             opened_by,
         );
         draft.begin(&fragment, request);
@@ -168,13 +174,13 @@ impl Draft {
     /// Saves any change, and puts the copy and its open step in the address so that a reload
     /// restores them.
     pub fn save(&mut self) {
-        if *self.editor.edits() != self.kept || self.is_unsaved {
+        if *self.editor.edits() != self.baseline || self.is_unsaved {
             self.write();
         }
         let Some(saved) = &self.saved else {
             return;
         };
-        let mut address = format!("{}={}", address_of(&self.kept.lesson), saved.id);
+        let mut address = format!("{}={}", address_of(&self.baseline.lesson), saved.id);
         if let Place::Step(id) | Place::Challenge(id) = self.editor.selected() {
             address += &format!("&step={id}");
         }
@@ -186,12 +192,12 @@ impl Draft {
     /// Saves a copy from a file or a link as it arrived, unless the browser has it already.
     fn import(&mut self) {
         if let Some(origin) = self.opened_by.filter(|_| self.saved.is_none()) {
-            self.saved = Saved::import(&Local, origin, self.kept.to_text(), dom::now_ms()).ok();
+            self.saved = Saved::import(&Local, origin, self.baseline.to_text(), dom::now_ms()).ok();
             self.is_unsaved = self.saved.is_none();
         }
     }
 
-    /// Makes it the version that the site's links lead to.
+    /// Makes this copy the version that the site's links open.
     pub fn prefer(&mut self) {
         let was_downloaded = self.saved.as_ref().is_some_and(|saved| saved.is_downloaded);
         self.write();
@@ -203,11 +209,11 @@ impl Draft {
 
     fn write(&mut self) {
         self.import();
-        self.kept = self.editor.edits().clone();
+        self.baseline = self.editor.edits().clone();
         let outcome = Saved::save(
             &Local,
             self.saved.as_ref(),
-            self.kept.to_text(),
+            self.baseline.to_text(),
             dom::now_ms(),
         );
         self.is_unsaved = outcome.is_err();
@@ -239,11 +245,11 @@ impl Draft {
             return;
         };
         if let Ok(edits) = Edits::from_draft(&stored.file) {
-            if edits != self.kept {
+            if edits != self.baseline {
                 self.editor.replace(edits.clone());
             }
             self.saved = Some(stored);
-            self.kept = edits;
+            self.baseline = edits;
         }
     }
 }
@@ -251,7 +257,7 @@ impl Draft {
 impl Drop for Draft {
     fn drop(&mut self) {
         if self.is_unsaved {
-            UNSAVED.with_borrow_mut(|all| all.push((self.saved.take(), self.kept.clone())));
+            UNSAVED.with_borrow_mut(|all| all.push((self.saved.take(), self.baseline.clone())));
         }
     }
 }

@@ -52,13 +52,15 @@ async fn edits(file: &File) -> Result<(String, Request), String> {
     if LessonEntry::find(&edits.lesson).is_none() {
         // A story needs only its system.
         let system = edits.story.as_ref().map(|story| story.system.clone());
-        let lacks = || {
+        let missing_lesson = || {
             format!(
                 "it belongs to {}, which this site does not have",
                 edits.lesson
             )
         };
-        edits.lesson = system.filter(|name| has_system(name)).ok_or_else(lacks)?;
+        edits.lesson = system
+            .filter(|name| has_system(name))
+            .ok_or_else(missing_lesson)?;
     }
     Ok((edits.lesson.clone(), Request::File(edits.to_text())))
 }
@@ -84,5 +86,5 @@ async fn story(files: Vec<File>) -> Result<(String, Request), String> {
 }
 
 fn has_system(name: &str) -> bool {
-    systems().iter().any(|(known, _)| known == name)
+    systems().iter().any(|(system, _)| system == name)
 }

@@ -15,7 +15,7 @@ pub fn id_of(field: Field) -> String {
 }
 
 /// A field's label, the help beneath it, and its height in lines if it may have several.
-fn described(field: Field, place: &Place) -> (&'static str, &'static str, Option<u8>) {
+fn describe(field: Field, place: &Place) -> (&'static str, &'static str, Option<u8>) {
     const MARKDOWN: &str = "Markdown: lists, `code` and [links](https://…) work.";
     match field {
         Field::Title => ("Title", "", None),
@@ -79,17 +79,17 @@ fn described(field: Field, place: &Place) -> (&'static str, &'static str, Option
 
 /// A field's visible label.
 pub fn label_of(field: Field, place: &Place) -> &'static str {
-    described(field, place).0
+    describe(field, place).0
 }
 
 /// A button that changes the copy.
 pub fn action(
     link: &Scope<Screen>,
     id: &'static str,
-    words: impl Into<AttrValue>,
+    label: impl Into<AttrValue>,
     change: fn(&mut Editor),
 ) -> El {
-    button_of("btn", words)
+    button_of("btn", label)
         .id(id)
         .on_click(link.callback(move |_| Msg::edit(change)))
 }
@@ -126,13 +126,13 @@ impl Open {
                 .problems(None)
                 .all(|problem| problem.severity != Severity::Error);
         let skipped = skipped.then(|| {
-            let words = match place {
+            let advice = match place {
                 Place::Step(_) => {
                     "Students do not see this step, but what it does to the run still happens."
                 }
                 _ => "Students do not see this.",
             };
-            el("p").class("advice").text(words)
+            el("p").class("advice").text(advice)
         });
         let scrolling = el("div")
             .class("scrolling")
@@ -152,10 +152,10 @@ impl Open {
             .child(self.buttons(link))
     }
 
-    /// Says what the preview's stage has to do with the open step.
+    /// Explains how changes made on the preview's stage relate to the open step.
     fn stage_advice(&self) -> Option<El> {
         let editor = self.editor();
-        let words = match editor.selected() {
+        let advice = match editor.selected() {
             Place::Step(_) if editor.is_added() => {
                 "To change what this step shows, act on the stage in the preview or move its \
                  timeline, then press \u{201c}Use the preview\u{2019}s moment\u{201d}. What you \
@@ -166,7 +166,7 @@ impl Open {
             }
             _ => return None,
         };
-        Some(el("p").class("advice").text(words))
+        Some(el("p").class("advice").text(advice))
     }
 
     /// A field's problems. A field that has yet to be filled in is not reported.
@@ -191,14 +191,14 @@ impl Open {
 
     fn field(&self, link: &Scope<Screen>, field: Field) -> El {
         let editor = self.editor();
-        let (label, help, lines) = described(field, editor.selected());
+        let (label, help, lines) = describe(field, editor.selected());
         let id = id_of(field);
         let text = editor.text(field);
         let input = match lines {
-            Some(least) => {
+            Some(min_rows) => {
                 // For browsers that cannot size a field by its content.
                 let wrapped: usize = text.lines().map(|line| line.chars().count() / 48 + 1).sum();
-                el("textarea").set("rows", wrapped.clamp(least.into(), 14).to_string())
+                el("textarea").set("rows", wrapped.clamp(min_rows.into(), 14).to_string())
             }
             None => el("input").set("autocomplete", "off"),
         };
@@ -222,11 +222,11 @@ impl Open {
             .unmarked()
             .iter()
             .filter(|_| field == Field::Narration);
-        let known = editor.original_marks();
-        let unmarked = unmarked.filter(|phrase| !known.contains(&phrase.words));
+        let original_marks = editor.original_marks();
+        let unmarked = unmarked.filter(|phrase| !original_marks.contains(&phrase.words));
         let notes = self
             .notes_on(field)
-            .children(unmarked.map(|phrase| unmarked_words(link, phrase)))
+            .children(unmarked.map(|phrase| unmarked_phrase_note(link, phrase)))
             .child_some((!help.is_empty()).then(|| el("p").class("help").text(help)));
         el("div")
             .class("labelled")
@@ -324,15 +324,17 @@ impl Open {
     }
 }
 
-fn unmarked_words(link: &Scope<Screen>, unmarked: &Unmarked) -> El {
-    let words = unmarked.words.clone();
+/// A warning that a bold phrase matches nothing on the stage, with a suggested replacement if there
+/// is one.
+fn unmarked_phrase_note(link: &Scope<Screen>, unmarked: &Unmarked) -> El {
+    let phrase = unmarked.words.clone();
     let problem = el("p")
         .class("problem")
-        .text(format!("\u{201c}{words}\u{201d} is not on the stage. "));
-    let fix = unmarked.instead.clone().map(|instead| {
-        let label = format!("Use \u{201c}{instead}\u{201d}");
-        let old = format!("**{words}**");
-        let new = format!("**{instead}**");
+        .text(format!("\u{201c}{phrase}\u{201d} is not on the stage. "));
+    let fix = unmarked.instead.clone().map(|suggestion| {
+        let label = format!("Use \u{201c}{suggestion}\u{201d}");
+        let old = format!("**{phrase}**");
+        let new = format!("**{suggestion}**");
         button_of("inline", label).on_click(link.callback(move |_| {
             let old = old.clone();
             let new = new.clone();

@@ -21,11 +21,14 @@ use crate::app::dom;
 use crate::content::{LessonRef, copy};
 use crate::lesson_page::remote;
 
-/// The attribute with what the editor [wants](Wanted), and the event that says it has changed.
-pub const WANTED: &str = "data-preview";
-/// The attribute with the frame's [`Report`], and the event that says it has changed.
-pub const SHOWN: &str = "data-shown";
-/// The event that asks for what is on the stage, and the attribute that then has it.
+/// The name of the attribute that holds the editor's [request](Wanted), and of the event that
+/// announces a change to it.
+pub const REQUEST: &str = "data-preview";
+/// The name of the attribute that holds the frame's [`Report`], and of the event that announces a
+/// change to it.
+pub const REPORT: &str = "data-shown";
+/// The name of the event that asks for a capture of the stage, and of the attribute that holds the
+/// reply.
 pub const CAPTURE: &str = "data-capture";
 
 /// The state of the preview frame.
@@ -37,6 +40,7 @@ pub struct Report {
     pub moved_to: Option<String>,
     /// Whether the instructor has changed its run.
     pub is_changed: bool,
+    /// The step's bold phrases that match nothing on the stage.
     pub unmarked: Vec<Unmarked>,
 }
 
@@ -44,7 +48,7 @@ pub struct Report {
 struct Preview {
     is_listening: bool,
     open: Option<(Rc<Source>, LessonCopy)>,
-    /// The request being shown, and the step at which it left the page.
+    /// The request being shown, and the id of the step that the page was at after applying it.
     shown: Option<(Wanted, String)>,
     /// The request for which the page was last reopened.
     opened_for: Option<Wanted>,
@@ -60,7 +64,7 @@ pub(super) fn element() -> Option<Element> {
     dom::window()
         .frame_element()
         .ok()?
-        .filter(|frame| frame.has_attribute(WANTED))
+        .filter(|frame| frame.has_attribute(REQUEST))
 }
 
 /// Follows the editor from now on, if this page is its preview.
@@ -70,10 +74,10 @@ pub fn listen() {
     if was_listening || element().is_none() {
         return;
     }
-    for name in [WANTED, "lesson-changed"] {
+    for name in [REQUEST, "lesson-changed"] {
         // The page is still being drawn when it announces a change.
         EventListener::new(&dom::window(), name, |_| {
-            spawn_local(async { _ = follow() })
+            spawn_local(async { _ = handle_request() })
         })
         .forget();
     }
@@ -93,52 +97,52 @@ fn capture() -> Option<()> {
     element()?.set_attribute(CAPTURE, &json).ok()
 }
 
-fn follow() -> Option<()> {
+fn handle_request() -> Option<()> {
     let frame = element()?;
-    let wanted: Wanted = serde_json::from_str(&frame.get_attribute(WANTED)?).ok()?;
+    let request: Wanted = serde_json::from_str(&frame.get_attribute(REQUEST)?).ok()?;
     match PREVIEW.with_borrow(|preview| preview.shown.clone()) {
-        Some((shown, step)) if shown == wanted => report(&frame, wanted, &step),
-        _ => reword(&wanted).or_else(|| reopen(wanted)),
+        Some((shown_request, step)) if shown_request == request => report(&frame, request, &step),
+        _ => update_in_place(&request).or_else(|| reopen(request)),
     }
 }
 
 /// Updates the open page without reopening it, if only the wording or the step has changed.
-fn reword(wanted: &Wanted) -> Option<()> {
+fn update_in_place(request: &Wanted) -> Option<()> {
     let (source, open) = PREVIEW.with_borrow(|preview| preview.open.clone())?;
-    let address = Address::parse(&wanted.address).ok()?;
+    let address = Address::parse(&request.address).ok()?;
     let current = copy::current()?;
     let edits = Edits::in_address(&address).ok()??;
     let code = address.edits()?;
     let new = LessonCopy::new(&source.original, &source.extras, &edits, code);
-    let is_step = new.lesson.steps.iter().any(|step| step.id == wanted.step);
+    let is_step = new.lesson.steps.iter().any(|step| step.id == request.step);
     let can_show = remote::read(|state| {
-        let shown = state.lesson().story.as_deref().or(state.content().copy());
-        shown == Some(&current.code) && (is_step || state.session().step_id() == wanted.step)
+        let shown_code = state.lesson().story.as_deref().or(state.content().copy());
+        shown_code == Some(&current.code) && (is_step || state.session().step_id() == request.step)
     });
     if can_show != Some(true) || !new.differs_only_in_words(&open) {
         return None;
     }
     let (LessonRef(lesson), extras) = linked::install(&new, code);
-    dom::replace_fragment(&wanted.address);
+    dom::replace_fragment(&request.address);
     PREVIEW.with_borrow_mut(|preview| {
         preview.open = Some((source, new));
         preview.opened_for = None;
     });
-    let wanted = wanted.clone();
+    let request = request.clone();
     remote::act(Box::new(move |state| {
-        let effects = state.preview(lesson, extras, &wanted);
+        let effects = state.preview(lesson, extras, &request);
         let step = state.session().step_id().to_owned();
-        PREVIEW.with_borrow_mut(|preview| preview.shown = Some((wanted, step)));
+        PREVIEW.with_borrow_mut(|preview| preview.shown = Some((request, step)));
         effects
     }));
     Some(())
 }
 
-fn reopen(wanted: Wanted) -> Option<()> {
-    let address = format!("{}&step={}", wanted.address, wanted.step);
-    let former = PREVIEW.with_borrow_mut(|preview| preview.opened_for.replace(wanted.clone()));
+fn reopen(request: Wanted) -> Option<()> {
+    let address = format!("{}&step={}", request.address, request.step);
+    let former = PREVIEW.with_borrow_mut(|preview| preview.opened_for.replace(request.clone()));
     let is_opening = dom::fragment() == address[1..] && remote::read(|_| ()).is_none();
-    if former != Some(wanted) && !is_opening {
+    if former != Some(request) && !is_opening {
         // Replace the address, so that the preview adds nothing to the browser's history.
         dom::replace_fragment(&address);
         dom::announce("hashchange");
@@ -146,11 +150,11 @@ fn reopen(wanted: Wanted) -> Option<()> {
     Some(())
 }
 
-fn report(frame: &Element, wanted: Wanted, shown_step: &str) -> Option<()> {
+fn report(frame: &Element, request: Wanted, shown_step: &str) -> Option<()> {
     let report = remote::read(|state| {
         let step = state.session().step_id();
         Report {
-            wanted,
+            wanted: request,
             moved_to: (step != shown_step).then(|| step.to_owned()),
             is_changed: !state.activity().has_stage()
                 && state.walkthrough().is_off_script(state.session()),
@@ -158,9 +162,9 @@ fn report(frame: &Element, wanted: Wanted, shown_step: &str) -> Option<()> {
         }
     })?;
     let json = serde_json::to_string(&report).ok()?;
-    if frame.get_attribute(SHOWN).as_ref() != Some(&json) {
-        frame.set_attribute(SHOWN, &json).ok()?;
-        frame.dispatch_event(&Event::new(SHOWN).ok()?).ok()?;
+    if frame.get_attribute(REPORT).as_ref() != Some(&json) {
+        frame.set_attribute(REPORT, &json).ok()?;
+        frame.dispatch_event(&Event::new(REPORT).ok()?).ok()?;
     }
     Some(())
 }

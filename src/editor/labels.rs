@@ -1,4 +1,4 @@
-//! The words of a goal, a test suite or an incident, in the editor's form.
+//! The fields for the texts of a goal, a test suite or an incident, in the editor's form.
 
 use faultline_edits::{Field, LabelField, Section};
 use yew::html::Scope;
@@ -55,19 +55,23 @@ impl Open {
             }
         };
         let section = |(section, title, help): (Section, &'static str, &'static str)| {
-            let own = labels.iter().enumerate();
-            let own: Vec<_> = own
+            let section_labels = labels.iter().enumerate();
+            let section_labels: Vec<_> = section_labels
                 .filter(|(_, label)| label.section == Some(section))
                 .collect();
-            own.first()?;
-            let is_faulty = own.iter().any(|(_, label)| label.problem.is_some());
-            let has_placeholders = own.iter().any(|(_, label)| label.has_placeholders);
+            section_labels.first()?;
+            let is_faulty = section_labels
+                .iter()
+                .any(|(_, label)| label.problem.is_some());
+            let has_placeholders = section_labels
+                .iter()
+                .any(|(_, label)| label.has_placeholders);
             let summary = el("summary")
                 .text(title)
                 .child_some(is_faulty.then(|| el("b").class("fault").text(" !")));
             let help = [help, if has_placeholders { PLACEHOLDERS } else { "" }].join(" ");
             let help = Some(help.trim().to_owned()).filter(|help| !help.is_empty());
-            let fields = own.into_iter();
+            let fields = section_labels.into_iter();
             let details = el("details")
                 .class("labels")
                 .child(summary)
@@ -113,10 +117,10 @@ fn field(link: &Scope<Screen>, id: String, label: &LabelField) -> El {
     )
 }
 
-/// The instructor's words for something that a later release has reworded or removed.
+/// A note on the instructor's replacement for a text that a later release has reworded or removed.
 fn dropped_label(link: &Scope<Screen>, label: &LabelField) -> El {
     let LabelField { original, text, .. } = label;
-    let words = format!(
+    let message = format!(
         "The lesson does not say \u{201c}{original}\u{201d} here, so your version is not used: \
          \u{201c}{text}\u{201d} "
     );
@@ -125,5 +129,5 @@ fn dropped_label(link: &Scope<Screen>, label: &LabelField) -> El {
         let original = original.clone();
         Msg::edit(move |editor| editor.set_label(original.clone(), original))
     }));
-    el("p").class("advice").text(words).child(delete)
+    el("p").class("advice").text(message).child(delete)
 }

@@ -37,10 +37,10 @@ pub async fn open(address: Address) -> Result<Loaded, OpenError> {
         &with_own_notes(edits),
         code,
     );
-    let whole = install(&copy, code);
+    let lesson = install(&copy, code);
     let system = source.system;
     frame::note(Rc::new(source), copy);
-    Ok((whole, system, Some(link::load().await?)))
+    Ok((lesson, system, Some(link::load().await?)))
 }
 
 /// Loads the script that puts a copy's link on its worksheet. A preview is never printed.
@@ -62,12 +62,12 @@ fn prepare_qr_code() -> Option<()> {
 pub(super) fn install(copy: &LessonCopy, code: &str) -> Whole {
     let slug = &copy.lesson.slug;
     let mut outline = outline::of_course().clone();
-    if let Some(own) = outline
+    if let Some(entry) = outline
         .lessons
         .iter_mut()
         .find(|lesson| lesson.slug == *slug)
     {
-        *own = copy.outline(own);
+        *entry = copy.outline(entry);
     }
     let mut files = vec![
         ("goals.bin", postcard::to_allocvec(&copy.goals).ok()),
@@ -101,7 +101,8 @@ fn with_own_notes(linked: Edits) -> Edits {
     let files = presented
         .into_iter()
         .chain(Saved::all(&Local).into_iter().map(|saved| saved.file));
-    let mut own = files.filter_map(|file| Edits::from_draft(&file).ok());
-    own.find(|own| own.without_notes() == linked)
+    let mut local = files.filter_map(|file| Edits::from_draft(&file).ok());
+    local
+        .find(|local| local.without_notes() == linked)
         .unwrap_or(linked)
 }

@@ -12,16 +12,18 @@ impl Open {
     pub(super) fn list(&self, link: &Scope<Screen>) -> El {
         let editor = self.editor();
         let rows = self.editor().rows();
-        let group = |title: Option<&'static str>, belongs: fn(&Row) -> bool| {
-            let own: Vec<_> = rows
+        let group = |title: Option<&'static str>, is_in_group: fn(&Row) -> bool| {
+            let items: Vec<_> = rows
                 .iter()
-                .filter(|row| belongs(row))
+                .filter(|row| is_in_group(row))
                 .map(|row| self.row(link, row))
                 .collect();
             let heading = title
-                .filter(|_| !own.is_empty())
+                .filter(|_| !items.is_empty())
                 .map(|title| el("h2").text(title));
-            el("div").child_some(heading).child(el("ul").children(own))
+            el("div")
+                .child_some(heading)
+                .child(el("ul").children(items))
         };
         let add_question = || {
             let add = link.callback(|_| {

@@ -25,7 +25,7 @@ impl Open {
             .phone_question()
             .filter(|_| !editor.options().0.is_empty())?;
         let help = "To choose other sentences, set them apart with blank lines in the narration. ";
-        let whole = (!is_whole).then(|| {
+        let use_whole = (!is_whole).then(|| {
             let change = Editor::ask_whole_narration;
             let focus = move |_| Msg::Edit(Box::new(change), Some(id_of(Field::Narration)));
             button_of("inline", "Use the whole narration")
@@ -42,16 +42,16 @@ impl Open {
                         .set("dir", "auto")
                         .child(Html::from(question)),
                 )
-                .child(el("p").class("help").text(help).child_some(whole)),
+                .child(el("p").class("help").text(help).child_some(use_whole)),
         )
     }
 
     pub(super) fn options(&self, link: &Scope<Screen>) -> El {
         let (options, answer) = self.editor().options();
         let count = options.len();
-        let add = |words| {
+        let add = |label| {
             let add = move |_| Msg::Edit(Box::new(Editor::add_option), Some(option_id(count)));
-            button_of("btn", words)
+            button_of("btn", label)
                 .id("add-option")
                 .on_click(link.callback(add))
         };
@@ -62,7 +62,7 @@ impl Open {
                 .child(self.notes_on(Field::Options));
         }
         let option = |((index, text), letter): ((usize, String), char)| {
-            let right = el("input")
+            let radio = el("input")
                 .set("type", "radio")
                 .set("name", "edit-answer")
                 .id(format!("right-{}", index + 1))
@@ -75,7 +75,7 @@ impl Open {
                 let text = typed(&event);
                 Msg::edit(move |editor| editor.set_option(index, text))
             });
-            let words = el("input")
+            let field = el("input")
                 .id(option_id(index))
                 .set("dir", "auto")
                 .set("autocomplete", "off")
@@ -101,8 +101,8 @@ impl Open {
             });
             el("div")
                 .class("field option")
-                .child(right)
-                .child(words)
+                .child(radio)
+                .child(field)
                 .child_some(
                     (answer == Some(index)).then(|| el("span").class("muted").text("right")),
                 )

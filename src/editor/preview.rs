@@ -10,7 +10,7 @@ use web_sys::{EventTarget, HtmlElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::frame::{CAPTURE, Report, SHOWN, WANTED};
+use super::frame::{CAPTURE, REPORT, REQUEST, Report};
 use super::screen::{Msg, Open, Screen};
 use crate::app::el::{El, button_of, el};
 use crate::app::{dom, prose};
@@ -30,7 +30,7 @@ pub enum Device {
 impl Device {
     /// The size of the device's viewport, given the space available. A laptop's is kept narrow, so
     /// that it stays readable when scaled down.
-    fn window(self, (width, height): (f64, f64)) -> (f64, f64) {
+    fn viewport(self, (width, height): (f64, f64)) -> (f64, f64) {
         match self {
             Self::Laptop => {
                 let scale = (width / 900.0).min(1.0);
@@ -48,7 +48,8 @@ pub struct Preview {
     pub device: Device,
     /// The state that the frame should show. `None` if the copy is too large for a link, which
     /// leaves the frame out of date.
-    wanted: Option<Wanted>,
+    request: Option<Wanted>,
+    /// The request that was last sent to the frame.
     sent: Option<Wanted>,
     unmarked: Vec<Unmarked>,
     /// Whether the instructor has changed the run in it.
@@ -85,14 +86,14 @@ impl Preview {
             _ => &editor.previewed_step().id,
         };
         if self
-            .wanted
+            .request
             .as_ref()
-            .is_some_and(|wanted| wanted.step != *step)
+            .is_some_and(|request| request.step != *step)
         {
             self.unmarked.clear();
             self.is_changed = false;
         }
-        self.wanted = editor.edits().to_address().ok().map(|address| Wanted {
+        self.request = editor.edits().to_address().ok().map(|address| Wanted {
             address: address.to_string(),
             step: step.clone(),
             aspect: match (field, editor.selected()) {
@@ -104,20 +105,24 @@ impl Preview {
         });
     }
 
-    /// The bold words of the open step that its stage does not have.
+    /// The open step's bold phrases that match nothing on the stage.
     pub fn unmarked(&self) -> &[Unmarked] {
         &self.unmarked
     }
 
     /// Reads the frame's report, and returns the step that the instructor has moved to in it.
     pub fn take_report(&mut self) -> Option<String> {
-        let json = self.frame.cast::<HtmlElement>()?.get_attribute(SHOWN)?;
+        let json = self.frame.cast::<HtmlElement>()?.get_attribute(REPORT)?;
         let report: Report = serde_json::from_str(&json).ok()?;
-        if self.wanted.as_ref() != Some(&report.wanted) {
+        if self.request.as_ref() != Some(&report.wanted) {
             return None;
         }
-        let is_own = report.moved_to.is_none() && report.wanted.aspect != Aspect::Feedback;
-        self.unmarked = if is_own { report.unmarked } else { Vec::new() };
+        let shows_open_step = report.moved_to.is_none() && report.wanted.aspect != Aspect::Feedback;
+        self.unmarked = if shows_open_step {
+            report.unmarked
+        } else {
+            Vec::new()
+        };
         self.is_changed = report.is_changed;
         report.moved_to
     }
@@ -132,59 +137,59 @@ impl Preview {
 
     /// Brings the frame up to date, after the editor has been drawn.
     pub fn attach(&mut self, link: &Scope<Screen>, theme: &str) {
-        let (Some(frame), Some(wanted)) = (self.frame.cast::<HtmlElement>(), &self.wanted) else {
+        let (Some(frame), Some(request)) = (self.frame.cast::<HtmlElement>(), &self.request) else {
             return;
         };
         self.fit(&frame);
-        if self.sent.as_ref() == Some(wanted) {
+        if self.sent.as_ref() == Some(request) {
             return;
         }
-        let json = serde_json::to_string(wanted).unwrap_or_default();
-        if self.sent.replace(wanted.clone()).is_some() {
+        let json = serde_json::to_string(request).unwrap_or_default();
+        if self.sent.replace(request.clone()).is_some() {
             self.pause = Some(Timeout::new(PAUSE_MS, move || {
-                let _ = frame.set_attribute(WANTED, &json);
-                dispatch(&frame, WANTED);
+                let _ = frame.set_attribute(REQUEST, &json);
+                dispatch(&frame, REQUEST);
             }));
             return;
         }
         // Browsers refuse to load a page's own URL in a frame, even with another fragment.
         let site = dom::base_address();
         let (page, _) = site.split_once('?').unwrap_or((&site, ""));
-        let source = format!("{page}?preview{}&step={}", wanted.address, wanted.step);
+        let source = format!("{page}?preview{}&step={}", request.address, request.step);
         // `data-replay` gives the frame separate storage, so that it leaves the instructor's
         // progress alone.
-        for (name, value) in [("data-replay", theme), (WANTED, &json), ("src", &source)] {
+        for (name, value) in [("data-replay", theme), (REQUEST, &json), ("src", &source)] {
             let _ = frame.set_attribute(name, value);
         }
         let listen = |target: &EventTarget, name| {
             let link = link.clone();
             EventListener::new(target, name, move |_| link.send_message(Msg::Previewed))
         };
-        self.listeners = vec![listen(&frame, SHOWN), listen(&dom::window(), "resize")];
+        self.listeners = vec![listen(&frame, REPORT), listen(&dom::window(), "resize")];
     }
 
-    /// Gives the frame the device's size, and scales it down to the room that there is.
+    /// Gives the frame the device's size, and scales it down to the available space.
     fn fit(&self, frame: &HtmlElement) {
-        let Some(room) = frame.parent_element() else {
+        let Some(space) = frame.parent_element() else {
             return;
         };
-        let room = (
-            f64::from(room.client_width()),
-            f64::from(room.client_height()),
+        let space = (
+            f64::from(space.client_width()),
+            f64::from(space.client_height()),
         );
-        if room.0 < 1.0 || room.1 < 1.0 {
+        if space.0 < 1.0 || space.1 < 1.0 {
             return;
         }
-        let (width, height) = self.device.window(room);
-        let scale = (room.0 / width).min(room.1 / height).min(1.0);
-        let left = (room.0 - width * scale) / 2.0;
+        let (width, height) = self.device.viewport(space);
+        let scale = (space.0 / width).min(space.1 / height).min(1.0);
+        let left = (space.0 - width * scale) / 2.0;
         let style =
             format!("width:{width:.0}px;height:{height:.0}px;left:{left:.0}px;scale:{scale:.4}");
         let _ = frame.set_attribute("style", &style);
     }
 }
 
-/// Sends the program in a frame an event.
+/// Dispatches an event on a frame's window.
 fn dispatch(frame: &HtmlElement, name: &str) -> Option<bool> {
     let window = Reflect::get(frame, &"contentWindow".into())
         .ok()
@@ -214,16 +219,17 @@ impl Open {
                 .state("aria-pressed", device == self.preview.device)
                 .on_click(link.callback(move |_| Msg::Device(device)))
         };
-        let outdated = self.preview.wanted.is_none().then(|| {
-            let words = "The preview is out of date, because the changes are too long for a link.";
-            el("p").class("problem").text(words)
+        let outdated = self.preview.request.is_none().then(|| {
+            let message =
+                "The preview is out of date, because the changes are too long for a link.";
+            el("p").class("problem").text(message)
         });
         let frame = el("iframe")
             .id("preview")
             .set("title", "Preview")
             .set("allow", "fullscreen 'none'")
             .node(&self.preview.frame);
-        let room = el("div")
+        let container = el("div")
             .class_if("room-for-preview", !self.shows_stage(), "covered")
             .child(frame)
             .child_some((!self.shows_stage()).then(|| self.card()));
@@ -236,7 +242,7 @@ impl Open {
                     .children(devices.map(choice)),
             )
             .child_some(outdated)
-            .child(room)
+            .child(container)
     }
 
     fn card(&self) -> El {
@@ -254,15 +260,15 @@ impl Open {
                 .child(prose::blocks(&lesson.intro)),
             Place::Question(_) => {
                 let (options, answer) = editor.options();
-                let option = |(index, words): (usize, String)| {
+                let option = |(index, text): (usize, String)| {
                     el("li")
                         .class_if("btn", answer == Some(index), "is-right")
-                        .text(words)
+                        .text(text)
                 };
                 let options = options
                     .into_iter()
                     .enumerate()
-                    .filter(|(_, words)| !words.is_empty());
+                    .filter(|(_, text)| !text.is_empty());
                 card.child(el("h3").text("Check yourself"))
                     .child(el("p").text(editor.text(Field::Ask)))
                     .child(el("ul").class("choices").children(options.map(option)))

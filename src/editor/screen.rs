@@ -51,8 +51,8 @@ pub struct Open {
     /// Whether blank fields are marked as errors. This is set once they have blocked an action.
     pub marks_blanks: bool,
     /// The result message of the last button press.
-    pub said: String,
-    /// The id of what is to have the focus.
+    pub status: String,
+    /// The id of the element to focus after the next render.
     focus: Option<String>,
 }
 
@@ -72,7 +72,7 @@ pub enum Column {
 pub enum Msg {
     Loaded(Result<Option<Rc<Source>>, Unloaded>),
     Retry,
-    /// A change, and the id of what has the focus after it.
+    /// A change, and the id of the element to focus after it.
     Edit(Box<dyn FnOnce(&mut Editor)>, Option<String>),
     Select(Place),
     Focused(Field),
@@ -86,7 +86,7 @@ pub enum Msg {
     Storage,
     Download,
     Present,
-    Said(String),
+    Status(String),
     Dismiss,
     /// Makes the open version the default.
     Prefer,
@@ -133,7 +133,7 @@ impl Component for Screen {
             (Msg::Retry, open) => {
                 *open = Err(Closed::Loading);
                 site.on_project.emit(false);
-                let (slug, system) = subject(address);
+                let (slug, system) = slug_and_system(address);
                 let loaded = async move { Source::load(&slug, &system).await };
                 let loaded = async { Msg::Loaded(loaded.await.map(|source| source.map(Rc::new))) };
                 ctx.link().send_future(loaded);
@@ -178,7 +178,7 @@ impl Component for Screen {
 }
 
 /// The slug in an address, and the system that stands in for it if it is not a lesson's.
-fn subject(address: &Address) -> (String, String) {
+fn slug_and_system(address: &Address) -> (String, String) {
     let Address::Lesson { slug, .. } = address else {
         return Default::default();
     };
@@ -186,7 +186,7 @@ fn subject(address: &Address) -> (String, String) {
         .ok()
         .flatten()
         .and_then(|edits| edits.story);
-    let earlier = || {
+    let legacy_system = || {
         Some(
             address
                 .saved_story()
@@ -205,7 +205,7 @@ fn subject(address: &Address) -> (String, String) {
     };
     let system = story
         .map(|story| story.system)
-        .or_else(earlier)
+        .or_else(legacy_system)
         .or_else(saved);
     (slug.clone(), system.unwrap_or_else(|| slug.clone()))
 }
@@ -235,7 +235,7 @@ impl Open {
             column: Column::Form,
             field: None,
             marks_blanks: false,
-            said: String::new(),
+            status: String::new(),
             focus: is_blank.then(|| super::form::id_of(Field::Heading)),
         };
         open.preview.show(&open.draft.editor, None);
@@ -250,7 +250,7 @@ impl Open {
     fn update(&mut self, site: &Site, msg: Msg) {
         let before = self.editor().selected().clone();
         if !matches!(msg, Msg::Previewed | Msg::Storage | Msg::Focused(_)) {
-            self.said.clear();
+            self.status.clear();
         }
         match msg {
             Msg::Edit(change, focus) => {
@@ -292,7 +292,7 @@ impl Open {
             Msg::Storage => self.draft.follow_storage(),
             Msg::Download => self.download(),
             Msg::Present if self.is_ready("presented") => return self.present(site),
-            Msg::Said(words) => self.said = words,
+            Msg::Status(message) => self.status = message,
             Msg::Dismiss => self.draft.notice = None,
             Msg::Prefer => self.draft.prefer(),
             Msg::DismissRival => self.draft.rival = None,
@@ -310,7 +310,7 @@ impl Open {
     }
 
     fn recapture(&mut self) {
-        self.said = match self.preview.capture() {
+        self.status = match self.preview.capture() {
             Some(capture) => {
                 self.draft.editor.recapture(&capture);
                 "This step now shows what is in the preview."
@@ -330,11 +330,11 @@ impl Open {
                 Some(field) => format!("“{}”", super::form::label_of(field, &problem.place)),
                 None => format!("this {}", problem.place.kind()),
             };
-            self.said = format!("It cannot be {action} yet. Look at {part}.");
+            self.status = format!("It cannot be {action} yet. Look at {part}.");
             self.focus = problem.field.map(super::form::id_of);
             self.column = Column::Form;
         } else if let Err(why) = self.editor().edits().to_link() {
-            self.said = format!("It cannot be {action}, because {why}.");
+            self.status = format!("It cannot be {action}, because {why}.");
             return false;
         }
         first.is_none()
@@ -346,12 +346,12 @@ impl Open {
         let name = edits.file_name();
         *file.text() = edits.to_text();
         if !file.save(&name, "application/toml") {
-            self.said = "Your browser blocked the download.".to_owned();
+            self.status = "Your browser blocked the download.".to_owned();
             return;
         }
-        self.said = format!("Saved as {name}.");
+        self.status = format!("Saved as {name}.");
         if self.editor().edited().errors().next().is_some() {
-            self.said += " It still has problems, so a course cannot publish it yet.";
+            self.status += " It still has problems, so a course cannot publish it yet.";
         }
         self.draft.mark_downloaded();
     }

@@ -19,11 +19,11 @@ pub fn content(open: &Open, link: &Scope<Screen>) -> Html {
     let Ok(address) = edits.to_address() else {
         return Html::default();
     };
-    let whole = address.on(&dom::base_address());
-    let long = (whole.len() > SHORT_CHARS).then(|| {
+    let url = address.on(&dom::base_address());
+    let long = (url.len() > SHORT_CHARS).then(|| {
         el("p").class("muted").text(format!(
             "This link is {} characters long, and some apps cut long links. If that happens, send the file instead.",
-            whole.len()
+            url.len()
         ))
     });
     let field = el("input")
@@ -31,32 +31,32 @@ pub fn content(open: &Open, link: &Scope<Screen>) -> Html {
         .id("link")
         .flag("readonly", true)
         .set("aria-label", "Link")
-        .value(whole.clone());
-    let said = link.callback(Msg::Said);
+        .value(url.clone());
+    let status = link.callback(Msg::Status);
     let copy = button_of("btn primary", "Copy link")
         .id("copy")
         .on_click(Callback::from(move |_| {
-            let whole = whole.clone();
-            let said = said.clone();
+            let url = url.clone();
+            let status = status.clone();
             spawn_local(async move {
-                let words = if to_clipboard(&whole).await {
+                let text = if to_clipboard(&url).await {
                     "Copied."
                 } else {
                     "Your browser blocked copying, so select the link and copy it yourself."
                 };
-                said.emit(words.to_owned());
+                status.emit(text.to_owned());
             });
         }));
-    let own = edits.clone();
+    let presented = edits.clone();
     let visit = el("a")
         .class("btn")
         .id("open-copy")
         .set("href", address.to_string())
-        .on_click(Callback::from(move |_| linked::remember(&own)))
+        .on_click(Callback::from(move |_| linked::remember(&presented)))
         .text("Open it as a student would");
     let download = button_of("btn", "Download the file").on_click(link.callback(|_| Msg::Download));
     let file = if edits.story.is_some() {
-        part("Keep it", keeping_words(open.editor().edited())).child(
+        part("Keep it", story_file_help(open.editor().edited())).child(
             el("p")
                 .class("row")
                 .child(download)
@@ -77,7 +77,7 @@ pub fn content(open: &Open, link: &Scope<Screen>) -> Html {
             el("p")
                 .set("role", "status")
                 .id("copied")
-                .text(open.said.clone()),
+                .text(open.status.clone()),
         )
         .child_some(long)
         .child(
@@ -92,23 +92,23 @@ pub fn content(open: &Open, link: &Scope<Screen>) -> Html {
         .into()
 }
 
-fn part(title: &'static str, words: String) -> El {
+fn part(title: &'static str, text: String) -> El {
     el("section")
         .class("share-part")
         .child(el("h3").text(title))
-        .child(el("p").class("muted").text(words))
+        .child(el("p").class("muted").text(text))
 }
 
-fn keeping_words(story: &Edited) -> String {
-    let mut words =
+fn story_file_help(story: &Edited) -> String {
+    let mut text =
         "The file opens in this editor again. A lesson folder is a start for a lesson of \
         your own, and holds up to eight steps with their feedback and speaker notes."
             .to_owned();
     let left_out = story.left_out_of_folder();
     if !left_out.is_empty() {
-        words += &format!(" It leaves out {}.", left_out.join(", and "));
+        text += &format!(" It leaves out {}.", left_out.join(", and "));
     }
-    words
+    text
 }
 
 fn export(open: &Open, link: &Scope<Screen>) -> El {
@@ -124,7 +124,7 @@ fn export(open: &Open, link: &Scope<Screen>) -> El {
             let wording = wording.clone();
             let source = source.clone();
             link.send_future(async move {
-                Msg::Said(
+                Msg::Status(
                     match story_folder::export(story, wording, source.lesson()).await {
                         Ok(name) => format!("Saved as {name}."),
                         Err(why) => format!("Not saved: {why}."),

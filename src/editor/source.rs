@@ -26,7 +26,8 @@ pub struct Source {
 }
 
 impl Source {
-    /// Loads the lesson of a slug, or else a system under that name; none if the site has neither.
+    /// Loads the lesson with this slug, or else the playground of `system`; `None` if the site has
+    /// neither.
     pub async fn load(slug: &str, system: &str) -> Result<Option<Self>, Unloaded> {
         let reader = link::load().await?;
         if let Some(LessonEntry(entry)) = LessonEntry::find(slug) {

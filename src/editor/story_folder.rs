@@ -20,13 +20,13 @@ const UNLOADED: &str = "the import and export tools did not load; check your con
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
 /// A file's name and its bytes.
-type Picked = (String, Vec<u8>);
-/// A story, and the lesson that has the rest of its words.
-type Read = Result<(Story, Lesson), String>;
+type NamedFile = (String, Vec<u8>);
+/// An imported story, and the lesson that holds the rest of its text.
+type ImportResult = Result<(Story, Lesson), String>;
 
 struct Part {
     write: fn(&Story, &Wording, &Lesson) -> Outcome<Vec<u8>>,
-    read: fn(&[Picked]) -> Read,
+    read: fn(&[NamedFile]) -> ImportResult,
 }
 
 lazy! { story_folder:
@@ -49,7 +49,7 @@ pub async fn export(story: Story, wording: Wording, base: &Lesson) -> Result<Str
 }
 
 /// Reads a story from a zip file, or from the files of a lesson's folder.
-pub async fn import(files: Vec<File>) -> Read {
+pub async fn import(files: Vec<File>) -> ImportResult {
     let mut picked = Vec::new();
     for file in files {
         picked.push((file.name(), bytes_of(&file, MAX_ARCHIVE_BYTES).await?));

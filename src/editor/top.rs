@@ -1,4 +1,4 @@
-//! The editor's header, and what stands between that and its columns.
+//! The editor's header, its notices and the switch between its columns.
 
 use faultline_edits::Editor;
 use yew::html::Scope;
@@ -18,8 +18,8 @@ const UNSAVED: &str = "Your changes cannot be saved, because this browser's stor
 
 impl Open {
     pub(super) fn top(&self, site: &Site, link: &Scope<Screen>) -> El {
-        let action = |id: &'static str, words: &'static str, msg: fn() -> Msg| {
-            button_of("plain", words)
+        let action = |id: &'static str, text: &'static str, msg: fn() -> Msg| {
+            button_of("plain", text)
                 .id(id)
                 .on_click(link.callback(move |_| msg()))
         };
@@ -28,7 +28,7 @@ impl Open {
         let title = el("div")
             .class("title")
             .child(el("h1").text(self.editor().edited().material.lesson.title.clone()))
-            .child(el("small").id("edit-standing").text(self.standing()));
+            .child(el("small").id("edit-standing").text(self.save_status()));
         let from_step = self.editor().resumed_step().map(|(number, _)| {
             el("span")
                 .class("from-step")
@@ -67,7 +67,7 @@ impl Open {
             .child(menu::more(site, [browser]).on_key_down(escape))
     }
 
-    fn standing(&self) -> String {
+    fn save_status(&self) -> String {
         let kind = if self.editor().edits().story.is_some() {
             "story"
         } else {
@@ -82,24 +82,24 @@ impl Open {
     }
 
     pub(super) fn notices(&self, link: &Scope<Screen>) -> El {
-        let notice = self.draft.notice.as_ref().map(|words| {
+        let notice = self.draft.notice.as_ref().map(|text| {
             let dismiss = button("edit-dismiss", Icon::Cross, "Dismiss")
                 .class("btn icon")
                 .on_click(link.callback(|_| Msg::Dismiss));
             el("div")
                 .class("notice")
-                .child(el("p").text(words.clone()))
+                .child(el("p").text(text.clone()))
                 .child(dismiss)
         });
-        let line = |words: String| el("div").class("notice").child(el("p").text(words));
-        let said = (!self.said.is_empty())
-            .then(|| line(self.said.clone()).class("said-last").id("edit-said"));
+        let line = |text: String| el("div").class("notice").child(el("p").text(text));
+        let status = (!self.status.is_empty())
+            .then(|| line(self.status.clone()).class("said-last").id("edit-said"));
         el("div")
             .set("role", "status")
             .child_some(self.draft.is_unsaved.then(|| line(UNSAVED.to_owned())))
             .child_some(notice)
             .child_some(self.rival(link))
-            .child_some(said)
+            .child_some(status)
     }
 
     fn rival(&self, link: &Scope<Screen>) -> Option<El> {
@@ -116,12 +116,12 @@ impl Open {
         let dismiss = button("dismiss-rival", Icon::Cross, "Dismiss")
             .class("btn icon")
             .on_click(link.callback(|_| Msg::DismissRival));
-        let words = el("p").text(rival.words(&date_of(&rival.saved)));
+        let text = el("p").text(rival.words(&date_of(&rival.saved)));
         Some(
             el("div")
                 .class("notice")
                 .id("rival")
-                .children([words, other, prefer, dismiss]),
+                .children([text, other, prefer, dismiss]),
         )
     }
 

@@ -8,9 +8,9 @@ use yew::prelude::*;
 use crate::app::dom;
 use crate::app::el::{button_of, el};
 
-const QUESTION: &str = "hash-columns-question";
+const QUESTION_ID: &str = "hash-columns-question";
 /// The most columns offered. Keys saved in a single row would otherwise get thousands of buttons.
-const COLUMNS_OFFERED: usize = 100;
+const MAX_COLUMNS: usize = 100;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -25,7 +25,7 @@ pub fn ColumnChoice(props: &Props) -> Html {
     let guess = has_headings.setter();
     use_effect_with(Rc::clone(&props.table), move |table| {
         guess.set(table.seems_to_have_headings());
-        dom::focus(QUESTION);
+        dom::focus(QUESTION_ID);
     });
     let is_ticked = *has_headings;
     let choice = |column: Column| {
@@ -56,14 +56,14 @@ pub fn ColumnChoice(props: &Props) -> Html {
         .class("hash-form")
         .id("hash-columns")
         .set("role", "group")
-        .set("aria-labelledby", QUESTION)
-        .child((el("p").id(QUESTION).set("tabindex", "-1")).text("Which column holds the keys?"))
+        .set("aria-labelledby", QUESTION_ID)
+        .child((el("p").id(QUESTION_ID).set("tabindex", "-1")).text("Which column holds the keys?"))
         .child(
             el("label")
                 .child(checkbox)
                 .text(" The columns have headings"),
         )
-        .children(columns.take(COLUMNS_OFFERED).map(choice))
+        .children(columns.take(MAX_COLUMNS).map(choice))
         .child(el("div").class("row").child_some(whole_lines).child(back))
         .into()
 }

@@ -12,17 +12,17 @@ use crate::app::el::{El, button_of, el};
 use crate::lesson_page::control::{select, typed};
 use crate::workspace::slider::Slider;
 
-const KEYS_QUOTED: usize = 6;
+const SAMPLE_SIZE: usize = 6;
 
 impl Screen {
     pub(super) fn controls(&self) -> El {
         let keys = self.playground.keys();
         let sample: Vec<String> = keys
             .iter()
-            .take(KEYS_QUOTED)
+            .take(SAMPLE_SIZE)
             .map(|key| shortened(key, 60))
             .collect();
-        let more = if keys.len() > KEYS_QUOTED {
+        let more = if keys.len() > SAMPLE_SIZE {
             ", \u{2026}"
         } else {
             ""
@@ -31,7 +31,7 @@ impl Screen {
             .class("hash-sample")
             .set("translate", "no")
             .text(sample.join(", ") + more);
-        let own = button_of("btn", "Paste your own")
+        let paste_button = button_of("btn", "Paste your own")
             .id("hash-own-keys")
             .on_click(self.link.callback(|_| Msg::Open(Some(Modal::Keys))));
         let note = el("p").id("hash-keys-note").set("role", "status");
@@ -44,7 +44,7 @@ impl Screen {
             .class("hash-controls")
             .set("aria-label", "Keys and nodes")
             .child(self.key_sets())
-            .child(el("div").child(sample).child(own))
+            .child(el("div").child(sample).child(paste_button))
             .child(note)
             .child(self.nodes())
     }
@@ -63,7 +63,7 @@ impl Screen {
         };
         let presets =
             Preset::ALL.map(|preset| (preset.title().to_owned(), Keys::Preset(preset, count)));
-        let own = (self.own_keys.clone()).map(|keys| {
+        let own_set = (self.own_keys.clone()).map(|keys| {
             (
                 format!("Your {}", counted(keys.len() as u64, "key", "keys")),
                 Keys::Own(keys),
@@ -74,7 +74,7 @@ impl Screen {
             .child_some(counts)
             .child(self.choice(
                 el("select").id("hash-keys"),
-                presets.into_iter().chain(own).collect(),
+                presets.into_iter().chain(own_set).collect(),
             ))
     }
 

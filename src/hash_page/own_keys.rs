@@ -74,17 +74,17 @@ async fn contents(file: &File) -> Option<Vec<u8>> {
 /// Parses a text as keys. `source` names the text in error messages.
 fn read(text: &str, source: &str) -> Msg {
     if text.len() > BYTES_MAX {
-        return outcome(Err(KeyFileError::TooLarge), source);
+        return keys_message(Err(KeyFileError::TooLarge), source);
     }
     let table = Table::new(text);
     if table.has_several_columns() {
         Msg::AskForColumn(Some(Rc::new(table)))
     } else {
-        outcome(table.whole_lines(), source)
+        keys_message(table.whole_lines(), source)
     }
 }
 
-fn outcome(keys: Result<KeyFile, KeyFileError>, source: &str) -> Msg {
+fn keys_message(keys: Result<KeyFile, KeyFileError>, source: &str) -> Msg {
     Msg::Keys(keys.map_err(|error| format!("Could not use {source}: {error}.")))
 }
 
@@ -142,16 +142,16 @@ fn KeysForm(props: &Props) -> Html {
             dom::focus(TEXT_AREA);
         }
     });
-    let unshown = (props.keys.as_ref())
+    let placeholder = (props.keys.as_ref())
         .filter(|_| text.is_empty())
         .map(|keys| {
             let keys = counted(keys.len() as u64, "key", "keys");
             format!("These will replace your {keys}.")
         });
-    let typed = text.setter();
+    let set_text = text.setter();
     let area = el("textarea")
         .id(TEXT_AREA)
-        .set_some("placeholder", unshown)
+        .set_some("placeholder", placeholder)
         .class("field")
         .set("rows", "9")
         .set("wrap", "off")
@@ -160,7 +160,7 @@ fn KeysForm(props: &Props) -> Html {
         .flag("autofocus", true)
         .value((*text).clone())
         .on_input(Callback::from(move |event: InputEvent| {
-            typed.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+            set_text.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
         }));
     let on_keys = props.on_keys.clone();
     let chooser = el("input")
@@ -182,7 +182,9 @@ fn KeysForm(props: &Props) -> Html {
     );
     let refusal = (props.refusal.clone()).map(|refusal| refused(refusal.into()));
     if let Some(table) = props.table.clone() {
-        let on_keys = props.on_keys.reform(|keys| outcome(keys, "these keys"));
+        let on_keys = props
+            .on_keys
+            .reform(|keys| keys_message(keys, "these keys"));
         let on_back = props.on_keys.reform(|()| Msg::AskForColumn(None));
         return el("div")
             .class("hash-form")

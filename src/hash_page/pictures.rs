@@ -20,11 +20,11 @@ use crate::workspace::picture::{Paintable, Still};
 /// The open tab's picture for one of the two sides, once its results are there.
 pub fn of(playground: &Playground, row: usize, theme: &'static Theme) -> Option<El> {
     let results = &playground.rows()[row];
-    let canvas = |drawn: Drawn| {
-        let label = drawn.mechanism().describe().join(" ");
+    let canvas = |picture: Picture| {
+        let label = picture.mechanism().describe().join(" ");
         el("div")
             .class("hash-picture")
-            .child(html! { <Still<Drawn> panel={Rc::new(drawn)} {theme} {label} /> })
+            .child(html! { <Still<Picture> panel={Rc::new(picture)} {theme} {label} /> })
     };
     let scrolling = |list: El| {
         el("div")
@@ -40,21 +40,21 @@ pub fn of(playground: &Playground, row: usize, theme: &'static Theme) -> Option<
             let figures = el("div")
                 .class("hash-figures")
                 .children(playground.moved(results)?.map(figure));
-            canvas(Drawn::Spread(rebalance)).child(figures)
+            canvas(Picture::Spread(rebalance)).child(figures)
         }
         Tab::Collisions => scrolling(collisions(results.collisions.as_ref()?)),
-        Tab::Avalanche => canvas(Drawn::Grid(results.avalanche.clone()?)),
+        Tab::Avalanche => canvas(Picture::Grid(results.avalanche.clone()?)),
         Tab::OneKey => scrolling(lookup(playground.lookup(results)?, row == 0)),
     })
 }
 
 /// A canvas's contents. Results never change, so they are compared by identity.
-enum Drawn {
+enum Picture {
     Spread(Rc<Rebalance>),
     Grid(Rc<Avalanche>),
 }
 
-impl Drawn {
+impl Picture {
     fn mechanism(&self) -> Mechanism {
         match self {
             Self::Spread(rebalance) => rebalance.picture(),
@@ -63,7 +63,7 @@ impl Drawn {
     }
 }
 
-impl PartialEq for Drawn {
+impl PartialEq for Picture {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Spread(old), Self::Spread(new)) => Rc::ptr_eq(old, new),
@@ -73,7 +73,7 @@ impl PartialEq for Drawn {
     }
 }
 
-impl Paintable for Drawn {
+impl Paintable for Picture {
     fn paint(&self, size: Size, list: &mut DisplayList) {
         let view = View {
             mechanism: self.mechanism(),

@@ -1,4 +1,4 @@
-//! The learner's program: the editor, its version history and what the last run said.
+//! The learner's program: the editor, its version history and the last run's output.
 
 use faultline_hashes::{Action, Tab};
 use faultline_run::ProgramError;
@@ -103,12 +103,12 @@ impl Program {
     }
 
     /// Saves a text that was not typed here, such as a link's, unless the history already has it in
-    /// a version whose kind satisfies `is_wanted`.
-    fn save_unless(&mut self, is_wanted: fn(Kind) -> bool) {
+    /// a version whose kind satisfies `accepts_kind`.
+    fn save_unless(&mut self, accepts_kind: fn(Kind) -> bool) {
         let versions = history::versions(&Local, resume::HISTORY);
         if !versions
             .iter()
-            .any(|version| version.code == self.text && is_wanted(version.kind))
+            .any(|version| version.code == self.text && accepts_kind(version.kind))
         {
             storage::report(self.draft.edit(&Local, dom::now_ms(), &self.text));
         }
@@ -159,7 +159,7 @@ fn starters() -> Vec<(String, String)> {
         .lessons
         .iter()
         .filter(|lesson| lesson.opening.system == SYSTEM);
-    let own = lessons.map(|lesson| {
+    let from_lessons = lessons.map(|lesson| {
         (
             format!("Yours in \u{201c}{}\u{201d}", lesson.title),
             history::latest(&Local, &lesson.slug),
@@ -167,7 +167,7 @@ fn starters() -> Vec<(String, String)> {
     });
     supplied
         .map(|(title, code)| (title.to_owned(), code.to_owned()))
-        .chain(own.filter(|(_, code)| !code.is_empty()))
+        .chain(from_lessons.filter(|(_, code)| !code.is_empty()))
         .collect()
 }
 

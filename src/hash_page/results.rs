@@ -1,4 +1,4 @@
-//! The two hashes side by side, the scoreboard and the sentence.
+//! The two hashes side by side, the scoreboard and the verdict.
 
 use faultline_hashes::key_file::KEY_CHARS_MAX;
 use faultline_hashes::{Action, Figure, Results, SCORE_COLUMNS, Tab};
@@ -82,7 +82,7 @@ impl Screen {
     /// The line above both sides of a tab: an explanation, or the tab's input field.
     fn introduction(&self) -> El {
         let line = el("p").class("hash-introduction");
-        let swatch = |class, words| el("span").class(class).text(words);
+        let swatch = |class, label| el("span").class(class).text(label);
         match self.playground.setup().tab {
             Tab::Spread => line.text(format!(
                 "{ABOUT_SPREAD} {}.",
@@ -109,9 +109,9 @@ impl Screen {
                     }));
                 let is_full = self.playground.setup().key.chars().count() == KEY_CHARS_MAX;
                 let limit = is_full.then(|| {
-                    let most = grouped(KEY_CHARS_MAX as u64);
+                    let limit_text = grouped(KEY_CHARS_MAX as u64);
                     (el("span").set("role", "status")).text(format!(
-                        " A key has at most {most} characters; any more are left out."
+                        " A key has at most {limit_text} characters; any more are left out."
                     ))
                 });
                 line.child(el("label").text("Key ").child(field))
@@ -151,7 +151,7 @@ impl Screen {
                     .child(el("h2").text(playground.title(row)))
                     .child(detail),
             )
-            .child(body.unwrap_or_else(|words| el("p").class("hash-blank").text(words)))
+            .child(body.unwrap_or_else(|message| el("p").class("hash-blank").text(message)))
     }
 
     pub(super) fn scoreboard(&self) -> El {
@@ -224,7 +224,7 @@ impl Screen {
             .id("hash-hint-toggle")
             .on_click(self.link.callback(|_| Msg::ToggleHint))
         });
-        let onward = self.playground.next_failure().map(|tab| {
+        let next_failure = self.playground.next_failure().map(|tab| {
             button_of("btn", format!("See {}", tab.title()))
                 .on_click(self.link.callback(move |_| Msg::Act(Action::Show(tab))))
         });
@@ -237,6 +237,6 @@ impl Screen {
                     .child(sentence)
                     .child_some(hint),
             )
-            .child_some(toggle.or(onward))
+            .child_some(toggle.or(next_failure))
     }
 }

@@ -25,9 +25,9 @@ pub struct Opening {
     pub setup: Setup,
     /// The editor's text, which may have been edited since it ran.
     pub text: String,
-    /// The keys that the learner brought last.
+    /// The keys that the learner last pasted or loaded.
     pub own_keys: Option<Rc<[String]>>,
-    /// Whether it goes on from this tab's last visit.
+    /// Whether the playground resumes this tab's last visit.
     pub is_resumed: bool,
     /// A notice about a problem with the address.
     pub notice: Option<String>,
@@ -35,7 +35,7 @@ pub struct Opening {
 
 /// The programs that the learner has run here, oldest first. Within a tab, they keep their numbers.
 pub fn versions() -> Vec<Rc<str>> {
-    if let Some(versions) = recall(VERSIONS) {
+    if let Some(versions) = load(VERSIONS) {
         return versions.split('\0').map(Rc::from).collect();
     }
     let ran = history::versions(&Local, HISTORY)
@@ -52,11 +52,11 @@ pub fn versions() -> Vec<Rc<str>> {
 pub fn opening() -> Opening {
     // An address without parameters restores this tab's last state.
     let fragment = dom::fragment();
-    let fragment = recall(ADDRESS)
+    let fragment = load(ADDRESS)
         .filter(|_| !fragment.contains('?'))
         .unwrap_or(fragment);
     let own_keys: Option<Rc<[String]>> =
-        recall(KEYS).map(|keys| keys.split('\n').map(str::to_owned).collect());
+        load(KEYS).map(|keys| keys.split('\n').map(str::to_owned).collect());
     let Linked {
         mut setup,
         keys_left_out,
@@ -70,13 +70,13 @@ pub fn opening() -> Opening {
         }
         None => return latest(own_keys, None),
     };
-    let is_resumed = recall(ADDRESS) == Some(fragment);
+    let is_resumed = load(ADDRESS) == Some(fragment);
     let mut notice = None;
     match (keys_left_out, &own_keys) {
         (Some(count), Some(keys)) if is_resumed && keys.len() == count as usize => {
             setup.keys = Keys::Own(Rc::clone(keys));
             // Release 0.6.0 kept the chosen key in the address, so fall back to that.
-            setup.key = recall(CHOSEN_KEY).unwrap_or(setup.key);
+            setup.key = load(CHOSEN_KEY).unwrap_or(setup.key);
         }
         (Some(count), _) => {
             notice = Some(format!(
@@ -88,7 +88,7 @@ pub fn opening() -> Opening {
         (None, _) => {}
     }
     Opening {
-        text: recall(TEXT)
+        text: load(TEXT)
             .filter(|_| is_resumed)
             .unwrap_or_else(|| setup.code.to_string()),
         own_keys: match &setup.keys {
@@ -119,33 +119,33 @@ fn latest(own_keys: Option<Rc<[String]>>, notice: Option<String>) -> Opening {
 
 /// Saves the current address and the editor's text in this tab's storage.
 pub fn remember_text(text: &str) {
-    remember(ADDRESS, &dom::fragment());
-    remember(TEXT, text);
+    store(ADDRESS, &dom::fragment());
+    store(TEXT, text);
 }
 
 /// Saves the key chosen under *One key*, which an address omits along with the learner's own keys.
 pub fn remember_chosen_key(key: &str) {
-    remember(CHOSEN_KEY, key);
+    store(CHOSEN_KEY, key);
 }
 
 pub fn remember_versions(versions: &[Rc<str>]) {
-    remember(VERSIONS, &versions.join("\0"));
+    store(VERSIONS, &versions.join("\0"));
 }
 
 pub fn remember_keys(keys: &[String]) {
-    remember(KEYS, &keys.join("\n"));
+    store(KEYS, &keys.join("\n"));
 }
 
 fn storage() -> Option<Storage> {
     dom::window().session_storage().ok()?
 }
 
-fn recall(key: &str) -> Option<String> {
+fn load(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }
 
 /// Saves a value in this tab's storage. If that fails, removes the old value, which is now stale.
-fn remember(key: &str, text: &str) {
+fn store(key: &str, text: &str) {
     if let Some(storage) = storage()
         && storage.set_item(key, text).is_err()
     {

@@ -1,4 +1,5 @@
-//! Takes the playground's batches to the Python engine's worker.
+//! Sends the playground's batches of keys to the Python engine's worker, and passes the hashes
+//! back.
 
 use faultline_curriculum::hash_batch::HashedBatch;
 use faultline_hashes::Playground;
@@ -9,7 +10,7 @@ use crate::workspace::code::wire::{self, Heard, Loading, Wire};
 
 /// How long to wait for a running batch before restarting is worthwhile. A fresh worker takes about
 /// this long to start.
-const PATIENCE_MS: f64 = 700.0;
+const RESTART_AFTER_MS: f64 = 700.0;
 
 pub type Report = Heard<Result<HashedBatch, String>>;
 
@@ -58,10 +59,10 @@ impl Runner {
     /// Whether a restart is likely to be quicker than waiting for the running batch.
     pub fn is_stuck(&self) -> bool {
         self.wire.as_ref().is_some_and(Wire::is_busy)
-            && dom::clock_ms() - self.sent_ms > PATIENCE_MS
+            && dom::clock_ms() - self.sent_ms > RESTART_AFTER_MS
     }
 
-    pub fn take(&mut self, report: Report, playground: &mut Playground) {
+    pub fn handle_report(&mut self, report: Report, playground: &mut Playground) {
         match report {
             Heard::Loading(loading) => self.loading = loading,
             Heard::Done(_) => {}

@@ -1,4 +1,5 @@
-//! The playground's component, which passes the learner's actions on and keeps the work going.
+//! The playground's component, which passes the learner's actions to its state machine and
+//! schedules the hashing.
 
 use std::rc::Rc;
 
@@ -157,7 +158,7 @@ impl Component for Screen {
             Msg::Present(_) => top::toggle_presenting(site),
             Msg::Escape => top::escape(site),
             Msg::Report(report) => {
-                self.runner.take(report, &mut self.playground);
+                self.runner.handle_report(report, &mut self.playground);
                 self.advance();
             }
             Msg::Work => self.advance(),
@@ -229,7 +230,7 @@ impl Screen {
 
     fn write_address_soon(&mut self) {
         self.address_bar.mark_stale();
-        self.address_timer = Some(self.later(ADDRESS_DELAY_MS, Msg::WriteAddress));
+        self.address_timer = Some(self.send_after(ADDRESS_DELAY_MS, Msg::WriteAddress));
     }
 
     fn advance(&mut self) {
@@ -237,7 +238,7 @@ impl Screen {
         let deadline = dom::clock_ms() + SLICE_MS;
         self.work = None;
         while self.work.is_none() && self.playground.work() {
-            self.work = (dom::clock_ms() >= deadline).then(|| self.later(0, Msg::Work));
+            self.work = (dom::clock_ms() >= deadline).then(|| self.send_after(0, Msg::Work));
         }
         // Only a program that works is offered for comparison on a later visit.
         if self.awaits_success && self.playground.rows()[0].collisions.is_some() {
@@ -249,7 +250,7 @@ impl Screen {
         }
     }
 
-    fn later(&self, delay_ms: u32, message: Msg) -> Timeout {
+    fn send_after(&self, delay_ms: u32, message: Msg) -> Timeout {
         let link = self.link.clone();
         Timeout::new(delay_ms, move || link.send_message(message))
     }

@@ -26,8 +26,8 @@ pub fn Share(props: &Props) -> Html {
         [true, false].map(|has_keys| setup.to_address(has_keys).ok())
     });
     let [with_keys, Some(without_keys)] = &*addresses else {
-        let words = "The programs are too long for a link. Download yours from the menu instead.";
-        return el("p").text(words).into();
+        let message = "The programs are too long for a link. Download yours from the menu instead.";
+        return el("p").text(message).into();
     };
     let address = with_keys
         .as_ref()
@@ -35,11 +35,11 @@ pub fn Share(props: &Props) -> Html {
         .unwrap_or(without_keys);
     let link = dom::base_address() + address;
 
-    let own = match &props.setup.keys {
+    let own_key_count = match &props.setup.keys {
         Keys::Own(keys) => Some(counted(keys.len() as u64, "key", "keys")),
         Keys::Preset(..) => None,
     };
-    let about = match &own {
+    let about = match &own_key_count {
         None => "The link opens both hashes, with these keys and nodes.".to_owned(),
         Some(keys) if with_keys.is_none() => format!(
             "The link opens both hashes, but it cannot hold your {keys}. Send those as a file, \
@@ -52,7 +52,7 @@ pub fn Share(props: &Props) -> Html {
                     here, because the address bar still contains your keys."
             .to_owned(),
     };
-    let include = (own.is_some() && with_keys.is_some()).then(|| {
+    let include = (own_key_count.is_some() && with_keys.is_some()).then(|| {
         let outcome = outcome.setter();
         let checkbox = el("input")
             .id("hash-share-keys")

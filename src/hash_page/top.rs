@@ -80,10 +80,10 @@ impl Screen {
 
 pub fn listen_for_keys(link: Scope<Screen>) -> EventListener {
     EventListener::new(&dom::document(), "keydown", move |event| {
-        let finds = |selector| matches!(dom::document().query_selector(selector), Ok(Some(_)));
+        let exists = |selector| matches!(dom::document().query_selector(selector), Ok(Some(_)));
         let Some(event) = event
             .dyn_ref::<KeyboardEvent>()
-            .filter(|_| !finds("dialog[open]"))
+            .filter(|_| !exists("dialog[open]"))
         else {
             return;
         };
@@ -91,7 +91,7 @@ pub fn listen_for_keys(link: Scope<Screen>) -> EventListener {
         match event.key().as_str() {
             "Enter" if has_modifier => link.send_message(Msg::Run),
             "Escape" => link.send_message(Msg::Escape),
-            "f" | "F" if !has_modifier && !finds(":is(input, select, textarea):focus") => {
+            "f" | "F" if !has_modifier && !exists(":is(input, select, textarea):focus") => {
                 link.send_message(Msg::Present(true))
             }
             _ => {}

@@ -9,23 +9,23 @@ const IS_STALE: &str = "data-address-stale";
 
 pub struct AddressBar {
     /// The fragment that the page opened with, or wrote last.
-    own: String,
+    last_fragment: String,
 }
 
 impl AddressBar {
     pub fn new() -> Self {
         Self {
-            own: dom::fragment(),
+            last_fragment: dom::fragment(),
         }
     }
 
     /// Returns the fragment to open with. Any sweep in it is managed by the sweep dialog from now
     /// on.
     pub fn take_opening(&mut self) -> String {
-        let opening = self.own.clone();
+        let opening = self.last_fragment.clone();
         if Address::sweep_in(&opening).is_some() {
             let parts = opening.split_inclusive(['?', '&']);
-            self.own = parts.filter(|part| !part.starts_with("sweep=")).collect();
+            self.last_fragment = parts.filter(|part| !part.starts_with("sweep=")).collect();
         }
         opening
     }
@@ -36,7 +36,7 @@ impl AddressBar {
 
     pub fn write(&mut self, address: Option<&str>) {
         // The reader may have followed a link whose `hashchange` has yet to arrive.
-        if let Some(address) = address.filter(|_| dom::fragment() == self.own) {
+        if let Some(address) = address.filter(|_| dom::fragment() == self.last_fragment) {
             self.replace(address);
         }
         dom::flag(IS_STALE, false);
@@ -44,12 +44,15 @@ impl AddressBar {
 
     /// Restores the page's own fragment after *Plot a sweep* has replaced it.
     pub fn restore(&mut self) {
-        self.replace(&format!("#{}", self.own.trim_end_matches(['?', '&'])));
+        self.replace(&format!(
+            "#{}",
+            self.last_fragment.trim_end_matches(['?', '&'])
+        ));
     }
 
     fn replace(&mut self, address: &str) {
         dom::replace_fragment(address);
         // Read the fragment back, because the browser may have escaped it or refused the change.
-        self.own = dom::fragment();
+        self.last_fragment = dom::fragment();
     }
 }

@@ -31,14 +31,14 @@ impl PageView<'_> {
     /// The button that opens and closes the column.
     pub(super) fn tools_button(&self) -> El {
         let is_open = self.state.panels().has_tools_open();
-        let words = if is_open {
+        let text = if is_open {
             "Hide tools"
         } else if self.state.can_hide_tools() {
             "Explore this run"
         } else {
             "Show tools"
         };
-        button_of("btn", words)
+        button_of("btn", text)
             .id("tools")
             .state("aria-expanded", is_open)
             .on_click(self.link.callback(|_| Message::ToggleTools))
@@ -78,7 +78,7 @@ impl PageView<'_> {
             notice: self
                 .state
                 .settings_notice()
-                .map(|words| words.to_owned().into()),
+                .map(|text| text.to_owned().into()),
             revisable: self.state.revisable_setting(),
             questions: self.questions(),
             is_lesson: !self.state.content().is_playground(),

@@ -29,9 +29,9 @@ pub struct Props {
 pub fn Chooser(Props { workspace, to }: &Props) -> Html {
     let usage = use_state(String::new);
     let system = workspace.player.read(Session::system);
-    let common = |is_wanted: fn(&&CommandSpec) -> bool| {
-        let is_overridden = |usage| system.commands.iter().any(|own| own.usage == usage);
-        let specs = COMMON_COMMANDS.iter().filter(is_wanted);
+    let common = |predicate: fn(&&CommandSpec) -> bool| {
+        let is_overridden = |usage| system.commands.iter().any(|command| command.usage == usage);
+        let specs = COMMON_COMMANDS.iter().filter(predicate);
         specs.filter(|spec| !is_overridden(spec.usage)).collect()
     };
     let groups: [(_, Vec<&'static CommandSpec>); 3] = [
@@ -98,7 +98,7 @@ fn nodes_for(session: &Session, pane: usize, spec: &CommandSpec) -> Vec<Label> {
     let index = system
         .commands
         .iter()
-        .position(|own| own.usage == spec.usage);
+        .position(|command| command.usage == spec.usage);
     if let (Some(protocol), Some(index)) = (system.protocol, index) {
         // A protocol's command is a method of one class.
         let class = &protocol.classes[protocol.commands[index].class];
@@ -111,21 +111,21 @@ fn nodes_for(session: &Session, pane: usize, spec: &CommandSpec) -> Vec<Label> {
 fn form(nodes: &Rc<Vec<Label>>, on_intent: &Callback<Intent>, spec: &'static CommandSpec) -> El {
     let fields: Vec<El> = pieces(spec.usage)
         .enumerate()
-        .filter_map(|(place, piece)| {
+        .filter_map(|(index, piece)| {
             let field = match piece {
                 Piece::Word(_) => return None,
                 Piece::Node => node_list(spec, nodes),
                 Piece::Text(hint) | Piece::Option(hint) => text_field(spec, hint),
-                Piece::Flag(flag) => return Some(flag_box(flag, place)),
+                Piece::Flag(flag) => return Some(flag_box(flag, index)),
             };
-            Some(field.set("data-place", place.to_string()))
+            Some(field.set("data-place", index.to_string()))
         })
         .collect();
     let on_intent = on_intent.clone();
     let on_submit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         let form = event.target_unchecked_into::<Element>();
-        let text = compose(spec.usage, |place| given(&form, place));
+        let text = compose(spec.usage, |index| argument_value(&form, index));
         on_intent.emit(Intent::Place { at: None, text });
     });
     let submit = el("button")
@@ -181,20 +181,20 @@ fn text_field(spec: &CommandSpec, hint: &str) -> El {
         .set("spellcheck", "false")
 }
 
-fn flag_box(flag: &'static str, place: usize) -> El {
+fn flag_box(flag: &'static str, index: usize) -> El {
     let input = el("input")
         .set("type", "checkbox")
-        .set("data-place", place.to_string());
+        .set("data-place", index.to_string());
     el("label")
         .class("flag")
         .child(input)
         .text(flag.trim_start_matches('-'))
 }
 
-/// The form's value for the argument at `place` in the usage; `None` for an unchecked box.
-fn given(form: &Element, place: usize) -> Option<String> {
+/// The form's value for the argument at `index` in the usage; `None` for an unchecked box.
+fn argument_value(form: &Element, index: usize) -> Option<String> {
     let field = form
-        .query_selector(&format!("[data-place=\"{place}\"]"))
+        .query_selector(&format!("[data-place=\"{index}\"]"))
         .ok()??;
     if let Some(list) = field.dyn_ref::<HtmlSelectElement>() {
         return Some(list.value());

@@ -30,9 +30,9 @@ pub(super) fn heading(end: Option<&Completion>) -> El {
 
 /// The learner's results, if there are any. A tick marks only what has fully succeeded.
 pub(super) fn results(end: &Completion) -> Option<El> {
-    let line = |has_tick: bool, words: El| {
+    let line = |has_tick: bool, text: El| {
         let tick = has_tick.then(|| icon(Icon::Check));
-        el("li").child_some(tick).child(words)
+        el("li").child_some(tick).child(text)
     };
     let (solved, _) = end.goals();
     let goals = solved.into_iter().map(|solved| goal(end, solved));
@@ -42,10 +42,10 @@ pub(super) fn results(end: &Completion) -> Option<El> {
         .map(|score| line(score.is_perfect, el("p").id("score").text(score.words)));
     let review = end
         .review_note()
-        .map(|words| line(false, el("p").class("muted").text(words)));
+        .map(|text| line(false, el("p").class("muted").text(text)));
     let lines: Vec<El> = goals
-        .chain(others.map(|words| el("p").text(words)))
-        .map(|words| line(true, words))
+        .chain(others.map(|text| el("p").text(text)))
+        .map(|text| line(true, text))
         .chain(score)
         .chain(review)
         .collect();
@@ -55,18 +55,18 @@ pub(super) fn results(end: &Completion) -> Option<El> {
         el("section")
             .id("completion")
             .child(el("h3").text("How you did"))
-            .child_some(skipped.map(|step| way_back(end.lesson, step)))
+            .child_some(skipped.map(|step| skipped_step_link(end.lesson, step)))
             .child(el("ul").class("achieved").children(lines))
             .child_some(path.map(|path| path_summary(end, path)))
     })
 }
 
-/// Fresh problems, the unsolved goals and the questions, as offers.
+/// Links to practice problems and unsolved goals, and a button that repeats the closing questions.
 pub(super) fn more_to_try(end: &Completion, on_ask: Callback<MouseEvent>) -> Option<El> {
-    let (_, left) = end.goals();
+    let (_, unsolved) = end.goals();
     let ask = end
         .quiz_button()
-        .map(|words| button_of("btn", words).id("ask-again").on_click(on_ask));
+        .map(|text| button_of("btn", text).id("ask-again").on_click(on_ask));
     let practice = end.outline.has_practice.then(|| {
         let problems = el("a")
             .id("practise")
@@ -75,23 +75,24 @@ pub(super) fn more_to_try(end: &Completion, on_ask: Callback<MouseEvent>) -> Opt
             .class("goal-result")
             .child(problems.text("Practise with fresh problems"))
     });
-    (practice.is_some() || !left.is_empty() || ask.is_some()).then(|| {
+    (practice.is_some() || !unsolved.is_empty() || ask.is_some()).then(|| {
         el("section")
             .id("more-to-try")
             .child(el("h3").text("More to try"))
             .child_some(practice)
-            .children(left.into_iter().map(|remaining| goal(end, remaining)))
+            .children(unsolved.into_iter().map(|remaining| goal(end, remaining)))
             .child_some(ask)
     })
 }
 
-fn way_back(lesson: &Lesson, step: usize) -> El {
-    let to = Address::of_step(&lesson.slug, &lesson.steps[step].id);
+fn skipped_step_link(lesson: &Lesson, step: usize) -> El {
+    let address = Address::of_step(&lesson.slug, &lesson.steps[step].id);
     el("p")
         .text("The lesson will count as complete once you have done what you skipped. ")
-        .child(link(to).text(format!("Go to step {}", step + 1)))
+        .child(link(address).text(format!("Go to step {}", step + 1)))
 }
 
+/// The learner's progress along the path, as a count and a bar.
 fn place(place: &Place) -> El {
     let segment = |is_done: &bool| el("i").flag("data-done", *is_done);
     let bar = el("span")
@@ -108,8 +109,8 @@ fn place(place: &Place) -> El {
 fn path_summary(end: &Completion, path: &Path) -> El {
     let outline = outline();
     let item = |lesson: &'static Lesson| {
-        let known = outline.lesson(&lesson.slug);
-        let question = known.map_or("", |lesson| lesson.subtitle.as_str());
+        let entry = outline.lesson(&lesson.slug);
+        let question = entry.map_or("", |lesson| lesson.subtitle.as_str());
         el("li")
             .child(el("span").text(question.to_owned()))
             .child(el("small").class("muted").text(lesson.title.as_str()))
@@ -123,15 +124,15 @@ fn path_summary(end: &Completion, path: &Path) -> El {
 
 /// A goal, with how it went if it was played.
 fn goal(end: &Completion, goal: &GoalOutline) -> El {
-    let standing = |result: &GoalResult| {
-        let words = match result.link() {
-            Some(to) => link(to.to_owned()).set("title", "Open your solution"),
+    let result_label = |result: &GoalResult| {
+        let text = match result.link() {
+            Some(address) => link(address.to_owned()).set("title", "Open your solution"),
             None => el("span"),
         };
-        words.class("muted").text(results::standing(Some(result)))
+        text.class("muted").text(results::standing(Some(result)))
     };
     el("p")
         .class("goal-result")
         .child(link(Address::of_step(&end.lesson.slug, &goal.id)).text(goal.title.clone()))
-        .child_some(end.results.goal(&goal.id).map(standing))
+        .child_some(end.results.goal(&goal.id).map(result_label))
 }

@@ -13,7 +13,7 @@ use crate::workspace::slider;
 /// The names and labels of a setting's choices.
 pub type Options = &'static [(&'static str, &'static str)];
 
-/// A text field, which is set when the reader leaves it or presses Enter.
+/// A text field that calls `set` when the reader leaves it or presses Enter.
 pub fn typed(field: El, name: impl Into<AttrValue>, text: String, set: &Callback<String>) -> El {
     field
         .set("type", "text")

@@ -91,8 +91,8 @@ impl LessonPage {
             Effect::Notify(notice) => site.on_notice.emit(notice.to_string()),
 
             Effect::StartTimer(timer, after_ms) => {
-                let ring = move || page.send_message(Message::Timer(timer));
-                self.timers.set(timer, Some(Timeout::new(after_ms, ring)));
+                let fire = move || page.send_message(Message::Timer(timer));
+                self.timers.set(timer, Some(Timeout::new(after_ms, fire)));
                 if timer == Timer::Address {
                     self.address_bar.mark_stale();
                 }

@@ -1,4 +1,4 @@
-//! The parts that the three pages share.
+//! The markup that the site menu's pages share.
 
 use yew::AttrValue;
 

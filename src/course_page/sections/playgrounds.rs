@@ -32,7 +32,7 @@ pub fn Playgrounds(props: &Props) -> Html {
     let page = page("playgrounds", LEDE);
     let shelves = match systems {
         Ok(systems) => gallery::arrange(course(), systems),
-        Err(instead) => return page.child(instead).into(),
+        Err(placeholder) => return page.child(placeholder).into(),
     };
     let exhibit = |exhibit: &Exhibit<'static>| {
         let link = el("a")

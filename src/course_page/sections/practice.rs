@@ -1,4 +1,4 @@
-//! The topics that can be practised, with the learner's standing in each.
+//! The page that lists the topics that can be practised, with the learner's progress in each.
 
 use faultline_page::practice::choosing::{self, Pool};
 use faultline_practice::Topic;
@@ -31,7 +31,7 @@ pub fn Topics(Props { site }: &Props) -> Html {
             return page("practice", "This course has no practice problems.").into();
         }
         Ok(topics) => topics,
-        Err(instead) => return page("practice", LEDE).child(instead).into(),
+        Err(placeholder) => return page("practice", LEDE).child(placeholder).into(),
     };
     let topic = |topic: &Topic| {
         let link = el("a")

@@ -37,7 +37,7 @@ pub fn Teach(props: &Props) -> Html {
         "Any lesson can be your lecture. Students need only a browser, and nobody needs an account.",
     )
     .child_some(in_class)
-    .child_some(own_copies())
+    .child_some(saved_copies())
     .child_some(plans())
     .child(publishing(*chosen))
     .into()
@@ -122,12 +122,12 @@ fn action<const N: usize>(
         .child(el("div").class("row").children(buttons))
 }
 
-fn button(id: &'static str, address: &str, words: &'static str) -> El {
+fn button(id: &'static str, address: &str, label: &'static str) -> El {
     el("a")
         .class("btn")
         .id(id)
         .set("href", address.to_owned())
-        .text(words)
+        .text(label)
 }
 
 /// A click handler that calls `prepare` unless a modifier key is held. Such a click opens the link
@@ -140,8 +140,8 @@ fn in_this_tab(prepare: impl Fn() + 'static) -> Callback<MouseEvent> {
     })
 }
 
-/// The way back to an instructor's copies and stories, if this browser has any.
-fn own_copies() -> Option<El> {
+/// Links to an instructor's copies and stories, if this browser has any.
+fn saved_copies() -> Option<El> {
     let slugs = editor::edited_lessons();
     let link = |slug: &String| {
         let lesson = course().lesson(slug);

@@ -43,7 +43,11 @@ pub fn progress(site: &Site, journey: &Journey, next: Option<LessonEntry>) -> El
     let lessons = journey.lessons(path);
     let name = path.map_or("The whole course", |path| &path.title);
     let summary = format!("{name}: {}.", journey.standing(&lessons));
-    let position = next.and_then(|next| lessons.iter().position(|own| own.slug == next.0.slug));
+    let position = next.and_then(|next| {
+        lessons
+            .iter()
+            .position(|candidate| candidate.slug == next.0.slug)
+    });
     let first = (position
         .unwrap_or(lessons.len())
         .saturating_sub(MAX_THUMBNAILS / 2))

@@ -35,7 +35,7 @@ impl PageView<'_> {
             recap: self.recap(),
             slide,
             vote: self.vote(Piece::Vote),
-            is_own: self.state.asks_own_question(),
+            is_own_question: self.state.asks_own_question(),
             corner: self.vote(Piece::Corner),
             on_press: self.link.callback(Message::Press),
         };

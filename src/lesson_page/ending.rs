@@ -18,7 +18,7 @@ pub struct Props {
     /// The code for joining the live room, shown in a corner of the slide.
     pub corner: Option<Html>,
     /// Whether the vote is on the presenter's own question rather than the closing question.
-    pub is_own: bool,
+    pub is_own_question: bool,
     pub on_press: Callback<Press>,
 }
 
@@ -28,12 +28,18 @@ pub fn content(props: Props) -> Html {
 
 #[component]
 fn Ending(props: &Props) -> Html {
-    let shown = match &props.slide {
-        Slide::Question(asked) => Some((asked.place, props.vote.is_some(), asked.answer.is_some())),
+    let question_state = match &props.slide {
+        Slide::Question(closing) => Some((
+            closing.place,
+            props.vote.is_some(),
+            closing.answer.is_some(),
+        )),
         _ => None,
     };
     // Focus the slide, because Enter and Space would activate a focused button or link.
-    use_effect_with((shown, props.is_own), |_| dom::focus("slide"));
+    use_effect_with((question_state, props.is_own_question), |_| {
+        dom::focus("slide")
+    });
     let redraw = use_force_update();
     use_effect_with((), move |()| {
         // Load the outline, from which the recap makes its links to goals and to the next lesson.
@@ -46,13 +52,13 @@ fn Ending(props: &Props) -> Html {
     let slide = el("div").id("slide").set("tabindex", "-1");
     match &props.slide {
         Slide::Loading => slide.child(el("p").class("loading").text("Loading\u{2026}")),
-        _ if props.is_own => slide.child_some(props.vote.clone()).child_some(props.corner.clone()),
-        Slide::Question(asked) => slide.child(question(asked, props)).child_some(props.corner.clone()),
+        _ if props.is_own_question => slide.child_some(props.vote.clone()).child_some(props.corner.clone()),
+        Slide::Question(closing) => slide.child(question(closing, props)).child_some(props.corner.clone()),
         Slide::Recap { lacks_questions } => {
-            let words = "The questions did not load. Check your connection, then go back a step to try again.";
+            let text = "The questions did not load. Check your connection, then go back a step to try again.";
             slide
-                .child_some(lacks_questions.then(|| el("p").set("role", "alert").text(words)))
-                .child(recap::for_room(&props.recap))
+                .child_some(lacks_questions.then(|| el("p").set("role", "alert").text(text)))
+                .child(recap::for_presenter(&props.recap))
         }
     }
     .into()
@@ -60,15 +66,14 @@ fn Ending(props: &Props) -> Html {
 
 fn question(question: &ClosingQuestion, props: &Props) -> El {
     let right = question.answer.as_ref().map(|(right, _)| *right);
-    let option =
-        |(index, words): (usize, &String)| vote::ballot(index, words, right == Some(index));
+    let option = |(index, text): (usize, &String)| vote::ballot(index, text, right == Some(index));
     let options = props.vote.clone().unwrap_or_else(|| {
         let options = question.options.iter().enumerate().map(option);
         el("ol").class("ballots").children(options).into()
     });
     let why = question.answer.as_ref().map(|(_, why)| unbroken(why));
-    let button = |class, words: &'static str, press: Press| {
-        button_of(class, words).on_click(props.on_press.reform(move |_| press))
+    let button = |class, text: &'static str, press: Press| {
+        button_of(class, text).on_click(props.on_press.reform(move |_| press))
     };
     let buttons = el("div")
         .class("row")

@@ -27,11 +27,11 @@ impl PageView<'_> {
     /// The sentence on the current result, and the progress of the next result. The live region
     /// announces the sentence.
     pub(super) fn finding(&self, report: &Report) -> El {
-        let words = report
+        let text = report
             .sentence
             .as_ref()
-            .map(|sentence| self.finding_words(sentence));
-        let scope = report.scope.as_ref().filter(|_| words.is_some());
+            .map(|sentence| self.finding_text(sentence));
+        let scope = report.scope.as_ref().filter(|_| text.is_some());
         let scope = scope.map(|scope| el("small").text(format!(" {scope}")));
         let progress = report.progress.map(|share| {
             // Recording a program reports no progress here, so the bar is indeterminate.
@@ -45,12 +45,12 @@ impl PageView<'_> {
             .class("say finding")
             .id("say")
             .set_some("aria-busy", report.progress.map(|_| "true"))
-            .child_some(words)
+            .child_some(text)
             .child_some(scope)
             .child_some(progress)
     }
 
-    fn finding_words(&self, sentence: &Sentence) -> El {
+    fn finding_text(&self, sentence: &Sentence) -> El {
         let change = (!sentence.lead.is_empty()).then(|| {
             el("span")
                 .text(format!("{} ", sentence.lead))
@@ -85,7 +85,7 @@ impl PageView<'_> {
     pub(super) fn step_slider(&self) -> Option<El> {
         let control = self.state.step_control()?;
         let spec = control.spec;
-        let slid = control.clone();
+        let slider_control = control.clone();
         let props = slider::Props {
             id: Some(SLIDER_ID.into()),
             label: control.label.clone().into(),
@@ -95,12 +95,12 @@ impl PageView<'_> {
                 spec,
                 &control.track,
                 [control.value, control.original],
-                move |value| slid.slide(value),
+                move |value| slider_control.slide(value),
             )
         };
         let workspace = self.workspace.clone();
-        let typed = control.clone();
-        let set = Callback::from(move |text| set_typed(&workspace, &typed, text));
+        let field_control = control.clone();
+        let set = Callback::from(move |text| set_typed(&workspace, &field_control, text));
         let value = match control.value {
             Value::Bool(_) | Value::Choice(_) => el("b").text(value_label(spec, control.value)),
             number => number_field(el("input").id(FIELD_ID), FIELD_ID, spec, number, &set)
@@ -114,7 +114,7 @@ impl PageView<'_> {
         Some(slider)
     }
 
-    /// The way back to the lesson's value, once the slider has left it.
+    /// A button that restores the lesson's value, once the slider has been moved from it.
     pub(super) fn slider_reset(&self) -> Option<El> {
         let StepControl {
             spec,
@@ -128,8 +128,8 @@ impl PageView<'_> {
             crate::app::dom::focus(SLIDER_ID);
             Intent::Step(step)
         });
-        let words = format!("Back to {}", value_label(spec, original));
-        (value != original).then(|| button_of("why", words).id("slider-back").on_click(back))
+        let text = format!("Back to {}", value_label(spec, original));
+        (value != original).then(|| button_of("why", text).id("slider-back").on_click(back))
     }
 }
 

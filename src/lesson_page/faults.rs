@@ -7,7 +7,7 @@ use faultline_systems::{LogEntry, PlacedCommand};
 use yew::prelude::*;
 
 use super::commands::Chooser;
-use super::figures::{holds, part};
+use super::figures::{invariants, part};
 use super::tools::PanelProps;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon::{Icon, icon};
@@ -21,26 +21,30 @@ use crate::workspace::{clock, explore};
 /// position so that it keeps running.
 pub fn content(props: &PanelProps) -> Html {
     let workspace = &props.workspace;
-    let by_hand = props.is_open.then(|| {
-        let [failures, done] = [failures(workspace, &props.lesson), done(workspace)]
-            .map(|part| part.map(Html::from).unwrap_or_default());
+    let manual_faults = props.is_open.then(|| {
+        let [failures, command_list] =
+            [failures(workspace, &props.lesson), command_list(workspace)]
+                .map(|part| part.map(Html::from).unwrap_or_default());
         Html::from_iter([
             inspector(workspace),
             network(workspace, props.to),
             failures,
             html! { <Chooser workspace={workspace.clone()} to={props.to} /> },
-            done,
-            holds(workspace).into(),
+            command_list,
+            invariants(workspace).into(),
         ])
     });
     el("div")
         .class("faults-tab")
         .flag("hidden", !props.is_open)
-        .children([by_hand.unwrap_or_default(), explore::content(workspace)])
+        .children([
+            manual_faults.unwrap_or_default(),
+            explore::content(workspace),
+        ])
         .into()
 }
 
-/// The lesson's own failures.
+/// A button for each failure that the lesson suggests trying.
 fn failures(workspace: &Workspace, lesson: &LessonRef) -> Option<El> {
     let button = |action: &Action| {
         let failure = action.clone();
@@ -58,16 +62,16 @@ fn failures(workspace: &Workspace, lesson: &LessonRef) -> Option<El> {
 }
 
 /// The run's commands, each with a button that removes it from the timeline.
-fn done(workspace: &Workspace) -> Option<El> {
+fn command_list(workspace: &Workspace) -> Option<El> {
     let lines = workspace.player.read(|session| {
         let commands = session.commands();
         let applied = commands.iter().rfind(|placed| placed.at <= session.now());
         let latest = applied.map(|placed| placed.id);
         let line = |placed: &PlacedCommand| {
-            let whose =
+            let pane_prefix =
                 only(session, placed.id).map_or_else(String::new, |pane| format!("{pane}: "));
             let answer = (latest == Some(placed.id)).then(|| answer(session, placed.id));
-            command(workspace, placed, whose, answer.unwrap_or_default())
+            command(workspace, placed, pane_prefix, answer.unwrap_or_default())
         };
         commands.iter().map(line).collect::<Vec<_>>()
     });
@@ -83,13 +87,13 @@ fn done(workspace: &Workspace) -> Option<El> {
 fn command(
     workspace: &Workspace,
     placed: &PlacedCommand,
-    whose: String,
+    pane_prefix: String,
     answer: Vec<String>,
 ) -> El {
     let id = placed.id;
     let at = clock::long(placed.at.as_nanos());
-    let words = format!("{whose}{}", placed.text);
-    let label = AttrValue::from(format!("Remove: {words} at {at}"));
+    let text = format!("{pane_prefix}{}", placed.text);
+    let label = AttrValue::from(format!("Remove: {text} at {at}"));
     let undo = el("button")
         .class("undo")
         .set("type", "button")
@@ -106,7 +110,7 @@ fn command(
     el("li")
         .children([
             el("time").class("figures").text(at),
-            el("span").text(words),
+            el("span").text(text),
             undo,
         ])
         .child_some(refused)

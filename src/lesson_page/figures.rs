@@ -37,7 +37,7 @@ pub fn content(props: &PanelProps) -> Html {
         .class("figures-tab")
         .child(html! { <Measured workspace={workspace.clone()} /> })
         .child(
-            holds(workspace)
+            invariants(workspace)
                 .child(until::content(workspace))
                 .child(found),
         )
@@ -48,20 +48,20 @@ pub fn content(props: &PanelProps) -> Html {
 }
 
 /// Each run's invariants and goals, and where they were violated.
-pub fn holds(workspace: &Workspace) -> El {
+pub fn invariants(workspace: &Workspace) -> El {
     let panes = 0..workspace.player.read(Session::pane_count);
-    let holds = panes.filter_map(|pane| properties(workspace, pane));
-    part("holds-title", "Invariants and goals").children(holds)
+    let invariants = panes.filter_map(|pane| properties(workspace, pane));
+    part("holds-title", "Invariants and goals").children(invariants)
 }
 
-/// A part with its heading.
+/// A section with its heading.
 pub fn part(id: &'static str, title: &'static str) -> El {
     el("section")
         .set("aria-labelledby", id)
         .child(el("h2").id(id).text(title))
 }
 
-/// A column's head.
+/// A table column's heading.
 pub fn head(text: &str) -> El {
     el("th").set("scope", "col").text(text.to_owned())
 }

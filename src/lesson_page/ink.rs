@@ -21,7 +21,7 @@ pub struct Props {
     pub stage: NodeRef,
     /// The step, the number of commands and the stage's layout. The drawing is cleared when any of
     /// them changes.
-    pub sheet: (usize, usize, Shown, [bool; 2]),
+    pub picture_key: (usize, usize, Shown, [bool; 2]),
 }
 
 /// The presenter's drawing.
@@ -68,12 +68,12 @@ impl Component for Ink {
     }
 
     fn changed(&mut self, _: &Context<Self>, _: &Props) -> bool {
-        self.wipe()
+        self.clear()
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         let Some(event) = event.dyn_ref::<PointerEvent>() else {
-            return self.wipe();
+            return self.clear();
         };
         let Some(stage) = ctx.props().stage.cast::<Element>() else {
             return false;
@@ -87,12 +87,12 @@ impl Component for Ink {
                 // Capturing the pointer stops the stroke from ending in a click on the element
                 // beneath. The mechanism is exempt: it suppresses that click itself, and needs the
                 // pointer events because the stroke may draw a partition.
-                let under = event
+                let target_element = event
                     .target()
                     .and_then(|target| target.dyn_into::<Element>().ok());
-                let is_cut =
-                    under.is_some_and(|element| element.matches("#mechanism *") == Ok(true));
-                if !is_cut {
+                let is_on_mechanism = target_element
+                    .is_some_and(|element| element.matches("#mechanism *") == Ok(true));
+                if !is_on_mechanism {
                     let _ = stage.set_pointer_capture(event.pointer_id());
                 }
                 let _ = write!(self.path, "M{left} {top}");
@@ -130,7 +130,7 @@ impl Ink {
     }
 
     /// Clears the drawing, and returns whether there was one.
-    fn wipe(&mut self) -> bool {
+    fn clear(&mut self) -> bool {
         self.pen = Pen::Up;
         !std::mem::take(&mut self.path).is_empty()
     }

@@ -8,26 +8,27 @@ use faultline_page::narration::MainButton;
 use crate::app::el::{El, button_of, el};
 use crate::app::{dom, prose};
 
-/// Whether the reader has read the still, as reported by `static/page/still.js`.
+/// Whether the reader has already read the still (the lesson's static first frame), as reported by
+/// `static/page/still.js`.
 pub fn has_read_still() -> bool {
     let still = dom::document().query_selector(".first-frame[data-read]");
     matches!(still, Ok(Some(_)))
 }
 
-/// Shows `words` in a box that reserves the space of the step's whole text.
-pub fn step_text(words: &[Inline], step: &Step) -> El {
-    let words = prose::trusted_html(format!("<bdi>{}</bdi>", html::marked(words)));
-    let shown = el("p").class("say").id("say").child(words);
-    let whole = el("p").class("say").child(prose::sentence(step));
+/// Shows `text` in a box that reserves the space of the step's whole text.
+pub fn step_text(text: &[Inline], step: &Step) -> El {
+    let text = prose::trusted_html(format!("<bdi>{}</bdi>", html::marked(text)));
+    let visible = el("p").class("say").id("say").child(text);
+    let full_text = el("p").class("say").child(prose::sentence(step));
     el("div")
         .class("told interim")
-        .child(el("div").child(shown))
-        .child(el("div").class("reserved").child(whole))
+        .child(el("div").child(visible))
+        .child(el("div").class("reserved").child(full_text))
 }
 
 /// An invisible placeholder that reserves the space of the main button, or of the answers.
 pub fn reserved(button: MainButton) -> El {
-    let answer = |words: &String| button_of("answer", words.clone());
+    let answer = |text: &String| button_of("answer", text.clone());
     match button {
         MainButton::Answers(options) => el("div")
             .class("answers reserved")

@@ -1,4 +1,4 @@
-//! The markup of a lesson or a playground: what stands above, on and beneath the stage.
+//! The layout of a lesson or a playground: the stage, and the markup above and beneath it.
 
 use std::rc::Rc;
 
@@ -87,7 +87,9 @@ impl PageView<'_> {
             .set_some("data-column", state.panels().open().map(column::width))
             .flag("data-edited", is_plain && is_edited && !state.has_editor())
             .flag("data-fills-phone", is_plain && self.fills_phone())
-            .child_some((state.is_presenting() || is_in_article).then(|| self.spoken_title()))
+            .child_some(
+                (state.is_presenting() || is_in_article).then(|| self.screen_reader_title()),
+            )
             .child(above)
             .child(
                 el("div")
@@ -111,7 +113,7 @@ impl PageView<'_> {
             // instead.
             .child_some(modal.is_none().then(|| self.definitions()))
             .child(self.popover().map_or(activity.menu, Html::from));
-        let said = super::live_region::view(state.status());
+        let live_region = super::live_region::view(state.status());
         let top = if state.is_presenting() {
             self.room_keys(activity.keys)
         } else if is_in_article {
@@ -124,7 +126,7 @@ impl PageView<'_> {
         let paper = self.component.paper.clone().unwrap_or_default();
         let invitation = self.vote(Piece::Invitation).unwrap_or_default();
         let way_back = self.component.way_back.clone();
-        html! { <>{ way_back }{ top }{ main }{ said }{ modal }{ invitation }{ self.blank() }{ paper }</> }
+        html! { <>{ way_back }{ top }{ main }{ live_region }{ modal }{ invitation }{ self.blank() }{ paper }</> }
     }
 
     /// The layout for embedding in another site: the stage, alone or with its text, without a
@@ -140,7 +142,7 @@ impl PageView<'_> {
         self.main()
             .class("embed")
             .flag("data-at-end", is_at_end)
-            .child(self.spoken_title())
+            .child(self.screen_reader_title())
             .child(if has_text {
                 self.heading()
             } else {
@@ -174,7 +176,7 @@ impl PageView<'_> {
         lang.map(str::to_owned)
     }
 
-    fn spoken_title(&self) -> El {
+    fn screen_reader_title(&self) -> El {
         let title = self.state.lesson().title.as_str();
         el("h1").class("said").text(title)
     }
@@ -210,8 +212,8 @@ impl PageView<'_> {
             state.panels().open().is_some(),
         ];
         let shown = state.stage_view().shown(state.playback());
-        let sheet = (session.step_index(), session.command_count(), shown, layout);
-        Some(html! { <Ink stage={self.component.stages.whole.clone()} {sheet} /> })
+        let picture_key = (session.step_index(), session.command_count(), shown, layout);
+        Some(html! { <Ink stage={self.component.stages.container.clone()} {picture_key} /> })
     }
 
     fn room_keys(&self, keys: Option<&'static str>) -> Html {
@@ -260,12 +262,12 @@ impl PageView<'_> {
         html! { <Still {panel} theme={self.site.theme} class="legend" {label} /> }
     }
 
-    /// Above the playground's stage.
+    /// The toolbar above the playground's stage.
     fn toolbar(&self) -> Html {
         let workspace = self.workspace.clone();
-        let asked = self.state.question();
+        let question = self.state.question();
         let content =
-            Callback::from(move |parts: &'static Playground| (parts.toolbar)(&workspace, asked));
+            Callback::from(move |parts: &'static Playground| (parts.toolbar)(&workspace, question));
         el("div")
             .class("event")
             .child(html! { <Part<Playground> {content} /> })
@@ -274,7 +276,7 @@ impl PageView<'_> {
             .into()
     }
 
-    /// Beneath the playground's stage.
+    /// The report on the run, beneath the playground's stage.
     fn readout(&self) -> Html {
         let report = self.state.report_on_run();
         let sentence = el("div")
@@ -302,13 +304,14 @@ impl PageView<'_> {
             return Html::default();
         }
         let workspace = self.workspace.clone();
-        let asked = self.state.question();
-        let content =
-            Callback::from(move |parts: &'static Playground| (parts.questions)(&workspace, asked));
+        let question = self.state.question();
+        let content = Callback::from(move |parts: &'static Playground| {
+            (parts.questions)(&workspace, question)
+        });
         html! { <Part<Playground> {content} /> }
     }
 
-    fn player_strip(&self, own_marks: Option<Html>) -> Html {
+    fn player_strip(&self, activity_marks: Option<Html>) -> Html {
         let state = self.state;
         let link = self.link;
         let playback = state.playback();
@@ -324,7 +327,7 @@ impl PageView<'_> {
             end: session.end().as_nanos(),
             speed: clock::nearest_speed(playback.speed()),
             slow_motion: (playback.has_slow_motion(), playback.is_slowed_down()),
-            marks: own_marks.or_else(|| {
+            marks: activity_marks.or_else(|| {
                 (has_marks && marks::any(session)).then(|| marks::content(&self.workspace))
             }),
             time: &self.component.time,

@@ -23,8 +23,8 @@ pub struct Props {
 /// The metrics table, with a search field if there are many metrics.
 #[component]
 pub fn Measured(props: &Props) -> Html {
-    let wanted = use_state(String::new);
-    let words = words(&wanted);
+    let query = use_state(String::new);
+    let words = words(&query);
     let (table, found, all) = props.workspace.player.read(|session| {
         if session.is_compared() {
             let Rows { rows, found, all } =
@@ -35,7 +35,7 @@ pub fn Measured(props: &Props) -> Html {
             (table(session, &rows), found, all)
         }
     });
-    let find = (all > ROWS_MAX).then(|| find(&wanted, found, all));
+    let find = (all > ROWS_MAX).then(|| find(&query, found, all));
     part("measured-title", "Metrics")
         .children(props.workspace.player.read(warnings))
         .child_some(find)
@@ -47,15 +47,15 @@ pub fn Measured(props: &Props) -> Html {
 fn warnings(session: &Session) -> Vec<El> {
     let paragraph = |pane| {
         let end = session.lab(pane).early_end()?;
-        let words = warning(&subject(session, pane), &end);
-        Some(el("p").class("fault").text(words))
+        let text = warning(&subject(session, pane), &end);
+        Some(el("p").class("fault").text(text))
     };
     (0..session.pane_count()).filter_map(paragraph).collect()
 }
 
 /// The search field that filters the rows, with the number of matches.
-fn find(wanted: &UseStateHandle<String>, found: usize, all: usize) -> El {
-    let state = wanted.clone();
+fn find(query: &UseStateHandle<String>, found: usize, all: usize) -> El {
+    let state = query.clone();
     let on_input = Callback::from(move |event: InputEvent| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
         state.set(field.value());

@@ -82,10 +82,10 @@ use stages::Stages;
 use tools::CodeTools;
 use view::{DrawActivity, LoadedActivity, PageView};
 
-/// Which lesson, and with which run.
+/// Properties of a lesson's page.
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The page around it.
+    /// Site-wide state and callbacks.
     pub site: Site,
     /// The lesson.
     pub lesson: LessonEntry,
@@ -99,7 +99,8 @@ pub struct Props {
     pub prepared: Prepared,
 }
 
-/// Opens the page on a run that no address can hold, and records that run itself.
+/// Opens the page on a run that no address can hold, such as a practice problem or a node's test.
+/// The guest supplies any recording that the run needs.
 #[derive(Clone)]
 pub struct Guest(Rc<Opener>);
 
@@ -111,7 +112,7 @@ impl PartialEq for Guest {
     }
 }
 
-/// The component.
+/// The component of a lesson's page.
 pub struct LessonPage {
     lesson: Result<OpenLesson, Unopened>,
     rehearsal: Option<Rehearsal>,
@@ -157,7 +158,7 @@ struct OpenLesson {
 
 /// Why a lesson cannot be shown.
 pub enum Unopened {
-    /// Its system is on its way.
+    /// The lesson is still loading.
     Loading,
     /// A part of it did not load.
     Unloaded,
@@ -198,14 +199,14 @@ pub async fn prepare(address: Address) -> Prepared {
 async fn opened(lesson: LessonEntry, address: Address, is_converted: bool) -> Opened {
     match open(lesson, &address, is_converted).await {
         Ok(opened) => {
-            let ((whole, _), session, _) = &opened;
+            let ((lesson_ref, _), session, _) = &opened;
             if session.needs_recording() {
                 // The stage cannot be shown without the code tools, so download them while the page
                 // is prepared.
                 spawn_local(async { _ = CodeTools::load().await });
             }
             warm_up::stage(session).await;
-            if is_studio(whole, session, &address) {
+            if is_studio(lesson_ref, session, &address) {
                 let start = studio::load().await.map_err(|_| Unopened::Unloaded)?;
                 return Ok((opened, Some(start)));
             }
@@ -225,17 +226,17 @@ async fn opened(lesson: LessonEntry, address: Address, is_converted: bool) -> Op
 
 /// Whether a run opens in the studio. Stories and embedded stages show designs like any other system.
 fn is_studio(lesson: &LessonRef, session: &Session, address: &Address) -> bool {
-    let is_told = lesson.is_in_course() || lesson.0.story.is_some();
-    session.system().takes_design() && !is_told && !address.embeds()
+    let has_steps = lesson.is_in_course() || lesson.0.story.is_some();
+    session.system().takes_design() && !has_steps && !address.embeds()
 }
 
 /// Messages of the lesson page.
 pub enum Msg {
-    /// Something for the state machine.
+    /// A message for the state machine.
     State(Message),
-    /// A change from [outside](remote).
+    /// A change made from [outside the component](remote).
     Act(remote::Act),
-    /// The run is open, or cannot be.
+    /// The run has been opened, or could not be.
     Opened(Box<Opened>),
     /// Render the part with this index off screen, as a warm-up.
     Rehearse(usize),
@@ -247,13 +248,13 @@ pub enum Msg {
     Activity(Option<LoadedActivity>),
     /// The code for class votes has loaded, or failed to.
     Voting(Option<vote::browser::Loaded>),
-    /// The stage may have another size.
+    /// The stage's size may have changed.
     Resized,
-    /// The speaker's window is there, and perhaps something was done in it.
+    /// The speaker's window has sent a heartbeat or an input.
     Speaker(Window, Signal),
-    /// Something is to be printed.
+    /// Prepare this document for printing.
     Print(Paper),
-    /// Its pages are ready, or did not load.
+    /// The pages to print are ready, or did not load.
     Pages(Option<Html>),
     /// The browser has finished printing.
     Printed,

@@ -37,7 +37,7 @@ pub const SLUG: &str = "test";
 pub const ADDRESS: &str = "#/test";
 pub const TITLE: &str = "Test your own node";
 
-/// The workspace of a test.
+/// The entry point of the page that steps through a test.
 pub struct Stepping {
     pub page: fn(&Site) -> Html,
 }

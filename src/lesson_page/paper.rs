@@ -24,9 +24,9 @@ use crate::content::fetch;
 /// A printable document.
 #[derive(Clone, Copy)]
 pub enum Paper {
-    /// For the class.
-    Sheet,
-    /// For the instructor.
+    /// The worksheet, for the class.
+    Worksheet,
+    /// The answer key, for the instructor.
     Key,
 }
 
@@ -34,10 +34,10 @@ pub enum Paper {
 pub type Key = Pin<Box<dyn Future<Output = Option<Html>>>>;
 
 impl Paper {
-    /// Makes its pages, or reports that they did not load.
+    /// Renders the document's pages, or reports that they did not load.
     pub fn prepare(self, state: &LessonState, on_ready: Callback<Option<Html>>) {
         match self {
-            Self::Sheet => on_ready.emit(Some(pages(worksheet(state)))),
+            Self::Worksheet => on_ready.emit(Some(pages(worksheet(state)))),
             Self::Key => {
                 let lesson = state.shared_lesson();
                 let extras = state.content().extras();
@@ -122,10 +122,10 @@ fn pages(html: String) -> Html {
 }
 
 /// The lesson as it opens, which gives no answer away; none if a program would have to run first.
-fn opening(lesson: &Lesson, shown: &Session) -> Option<Session> {
+fn opening(lesson: &Lesson, current: &Session) -> Option<Session> {
     let run = Some(lesson.opening.clone()).filter(|run| run.code.is_empty())?;
     let mut session =
-        Session::open_among(&[shown.system()], &Course::of(lesson.clone()), run).ok()?;
+        Session::open_among(&[current.system()], &Course::of(lesson.clone()), run).ok()?;
     session.settle(SETTLE_EVENTS);
     Some(session)
 }

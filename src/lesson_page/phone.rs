@@ -9,7 +9,7 @@ pub fn is_phone() -> bool {
 
 /// Scrolls the text beneath the stage back to its start.
 pub fn rewind_text() {
-    if let Ok(Some(words)) = dom::document().query_selector(".sentence > .words") {
-        words.set_scroll_top(0);
+    if let Ok(Some(text)) = dom::document().query_selector(".sentence > .words") {
+        text.set_scroll_top(0);
     }
 }

@@ -21,7 +21,7 @@ use crate::workspace::faults::has_python_nodes;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::marks::editor;
 
-/// The playground's parts.
+/// The entry points of this module's lazily loaded code.
 pub struct Playground {
     /// The choice of system, for the header.
     pub systems: fn(&'static str) -> Html,
@@ -32,7 +32,7 @@ pub struct Playground {
     pub summarise: Summarise,
     /// Reads what was typed beside a step's slider.
     pub set_typed: fn(&StepControl, &str) -> Intent,
-    /// The form of a mark on the timeline.
+    /// Renders the form that edits a command on the timeline.
     pub mark_editor: fn(editor::Props) -> Html,
 }
 
@@ -61,7 +61,7 @@ impl Lazy for Playground {
     }
 }
 
-fn toolbar(workspace: &Workspace, asked: Option<&'static Question>) -> Html {
+fn toolbar(workspace: &Workspace, question: Option<&'static Question>) -> Html {
     let system = workspace.player.read(Session::system);
     let is_lab = system.protocol.is_none() && has_python_nodes(system);
     let test = is_lab.then(|| {
@@ -73,7 +73,7 @@ fn toolbar(workspace: &Workspace, asked: Option<&'static Question>) -> Html {
     });
     el("div")
         .class("toolbar")
-        .child(scenario_bar(workspace, asked))
+        .child(scenario_bar(workspace, question))
         .child_some(test)
         .into()
 }
@@ -95,13 +95,13 @@ fn system_list(current: &'static str) -> Html {
     let option = |(name, title): (&'static str, &'static str)| {
         el("option").flag("selected", name == current).text(title)
     };
-    let go = |event: Event| {
-        if let Some((name, _)) = super::studio::before(systems()).nth(chosen(&event)) {
+    let on_change = |event: Event| {
+        if let Some((name, _)) = super::studio::with_studio_first(systems()).nth(chosen(&event)) {
             dom::go(&Address::lesson(name).to_string());
         }
     };
     list("system", "System")
-        .on_change(Callback::from(go))
-        .children(super::studio::before(systems()).map(option))
+        .on_change(Callback::from(on_change))
+        .children(super::studio::with_studio_first(systems()).map(option))
         .into()
 }

@@ -20,7 +20,7 @@ use crate::lazy::lazy;
 /// The file with every lesson's kinds of problem.
 pub const FILE: &str = "practice.bin";
 
-/// Its contents.
+/// The contents of [`FILE`], once it has loaded.
 pub static TOPICS: OnceLock<Vec<Topic>> = OnceLock::new();
 
 /// The entry point.

@@ -1,4 +1,4 @@
-//! The editor beside the stage, and what the stage says while its run is being recorded.
+//! The editor beside the stage, and the notice on the stage while its run is being recorded.
 
 use yew::prelude::*;
 
@@ -67,11 +67,11 @@ impl PageView<'_> {
         if !state.lesson().has_protocol && !state.content().is_playground() {
             return tools.map(|tools| (tools.awaiting_build)());
         }
-        let words = match tools {
+        let status = match tools {
             Some(tools) => (tools.waiting)(),
             None => Html::from(el("span").text("Loading\u{2026}")),
         };
         let notice = el("p").class("waiting").id("waiting").set("role", "status");
-        Some(notice.child(words).into())
+        Some(notice.child(status).into())
     }
 }

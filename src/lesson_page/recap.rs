@@ -76,8 +76,8 @@ pub fn content(props: Props) -> Html {
     html! { <Ending ..props /> }
 }
 
-/// The recap in presenter mode. A room sees none of the presenter's own results.
-pub(super) fn for_room(props: &Props) -> El {
+/// The recap in presenter mode. The audience sees none of the presenter's own results.
+pub(super) fn for_presenter(props: &Props) -> El {
     let slug = &props.lesson.0.slug;
     let goal = |goal: &GoalOutline| {
         el("li").child(link(Address::of_step(slug, &goal.id)).text(goal.title.clone()))
@@ -95,11 +95,11 @@ pub(super) fn for_room(props: &Props) -> El {
     let content = html! { <>{ first }{ recap(props).child_some(goals) }</> };
     let page = props.page;
     let on_page = props.on_page.clone();
-    let onward = onward(props, next_in_order(props));
+    let next_links = next_links(props, next_in_order(props));
     el("div")
         .class("recap-slide")
         .child(html! { <Pages {content} {page} on_page={on_page.clone()} /> })
-        .child(onward.child_some(pages::turner(page, &on_page)))
+        .child(next_links.child_some(pages::page_button(page, &on_page)))
 }
 
 /// The questions come first, because the recap would give their answers away.
@@ -173,17 +173,19 @@ fn Ending(props: &Props) -> Html {
     });
     let end = end.as_ref();
     let more = end.and_then(|end| completion::more_to_try(end, ask_again));
-    let standing = el("div")
+    let results_column = el("div")
         .child_some(end.and_then(completion::results))
         .child_some(more);
     el("div")
         .child_some(failure)
         .child(completion::heading(end))
-        .child(takeaways::view(lesson, props.theme).child(onward(props, next_for_learner(props))))
+        .child(
+            takeaways::view(lesson, props.theme).child(next_links(props, next_for_learner(props))),
+        )
         .child(
             el("div")
                 .class("end-rest")
-                .child(standing)
+                .child(results_column)
                 .child(recap(props)),
         )
         .into()
@@ -212,19 +214,23 @@ async fn load(
         return Ok(Phase::Recap(Vec::new()));
     }
     let mut questions = outline::questions(lesson).await?;
-    questions.retain(|asked| due.contains(&asked.question.id));
+    questions.retain(|entry| due.contains(&entry.question.id));
     Ok(Phase::Asking(questions.into()))
 }
 
 /// A link within the lesson. It also works when its address is already open, which the browser
 /// would ignore.
-pub(super) fn link(to: String) -> El {
-    let to = copy::within(to);
+pub(super) fn link(address: String) -> El {
+    let address = copy::within(address);
     el("a")
-        .set("href", to.clone())
+        .set("href", address.clone())
         .on_click(Callback::from(move |_| {
-            if dom::window().location().hash().is_ok_and(|open| open == to) {
-                dom::go(&to);
+            if dom::window()
+                .location()
+                .hash()
+                .is_ok_and(|open| open == address)
+            {
+                dom::go(&address);
             }
         }))
 }
@@ -314,8 +320,8 @@ fn next_in_order(props: &Props) -> Next {
     (next, other)
 }
 
-/// The way to what comes next, and into the optional steps.
-fn onward(props: &Props, (next, other): Next) -> El {
+/// The links to the next lesson, and the button that opens the optional steps.
+fn next_links(props: &Props, (next, other): Next) -> El {
     let deeper = props.main_part.map(|part| {
         let action = &props.lesson.0.steps[part.steps - 1].action.label;
         let steps = pluralise(props.steps_ahead().len(), "more step");

@@ -10,7 +10,7 @@ use yew::html::Scope;
 use super::{LessonPage, Msg};
 use crate::app::dom;
 
-/// A change that is not a message.
+/// A change to the lesson's state for which there is no message. It returns the effects to perform.
 pub type Act = Box<dyn FnOnce(&mut LessonState) -> Vec<Effect>>;
 
 /// Read access to a lesson's state that does not keep the state alive.
@@ -54,7 +54,7 @@ pub fn read<T>(query: impl FnOnce(&LessonState) -> T) -> Option<T> {
     state.read(query)
 }
 
-/// Changes it, and has the page perform the effects.
+/// Changes the open lesson's state, and has its page perform the effects.
 pub fn act(act: Act) {
     if let Some((_, page)) = OPEN.with_borrow(Clone::clone) {
         page.send_message(Msg::Act(act));

@@ -25,16 +25,16 @@ pub fn content(
     note: Option<&'static str>,
     on_press: Callback<Press>,
 ) -> Html {
-    let words = note.or(is_counting.then_some(VOTING));
+    let text = note.or(is_counting.then_some(VOTING));
     let keys = keys.unwrap_or(KEYS);
-    html! { <RoomKeys {keys} {words} {on_press} /> }
+    html! { <RoomKeys {keys} {text} {on_press} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     keys: &'static str,
     /// Text shown instead of the list of keys.
-    words: Option<&'static str>,
+    text: Option<&'static str>,
     on_press: Callback<Press>,
 }
 
@@ -42,8 +42,8 @@ struct Props {
 fn RoomKeys(props: &Props) -> Html {
     let is_shown = use_state_eq(|| true);
     let show = is_shown.setter();
-    use_effect_with(props.words, move |words| {
-        if words.is_some() {
+    use_effect_with(props.text, move |text| {
+        if text.is_some() {
             show.set(true);
         }
         let hide = show.clone();
@@ -62,12 +62,12 @@ fn RoomKeys(props: &Props) -> Html {
         let lock = wake_lock::hold();
         || drop(lock)
     });
-    let button = |words: &'static str, press: Press| {
-        button_of("btn", words).on_click(props.on_press.reform(move |_| press))
+    let button = |text: &'static str, press: Press| {
+        button_of("btn", text).on_click(props.on_press.reform(move |_| press))
     };
     el("div")
         .class_if("reminder", *is_shown, "shown")
-        .child(el("p").text(props.words.unwrap_or(props.keys)))
+        .child(el("p").text(props.text.unwrap_or(props.keys)))
         .child(button("Help (?)", Press::Help))
         .child(button("Exit (F)", Press::Present))
         .into()

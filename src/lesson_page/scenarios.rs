@@ -1,4 +1,4 @@
-//! The runs that a playground offers: its questions, its scenarios, and the way back to the start.
+//! The runs that a playground offers: its questions, its scenarios, and *Reset*.
 
 use std::rc::Rc;
 
@@ -15,17 +15,23 @@ use crate::workspace::intent::{Intent, Workspace};
 struct Props {
     workspace: Workspace,
     /// The question that the run on the stage answers.
-    asked: Option<&'static Question>,
+    active_question: Option<&'static Question>,
 }
 
 /// The run's name above the stage, and *Reset*. Without questions, the name is a list of scenarios.
-pub(super) fn scenario_bar(workspace: &Workspace, asked: Option<&'static Question>) -> Html {
-    html! { <ScenarioBar workspace={workspace.clone()} {asked} /> }
+pub(super) fn scenario_bar(
+    workspace: &Workspace,
+    active_question: Option<&'static Question>,
+) -> Html {
+    html! { <ScenarioBar workspace={workspace.clone()} {active_question} /> }
 }
 
 /// *What happens if…*, with the scenarios beneath it; nothing for a system without questions.
-pub(super) fn question_list(workspace: &Workspace, asked: Option<&'static Question>) -> Html {
-    html! { <QuestionList workspace={workspace.clone()} {asked} /> }
+pub(super) fn question_list(
+    workspace: &Workspace,
+    active_question: Option<&'static Question>,
+) -> Html {
+    html! { <QuestionList workspace={workspace.clone()} {active_question} /> }
 }
 
 /// The index of the scenario that is on the stage. It is memoised, because finding it has to start
@@ -41,7 +47,7 @@ fn use_scenario(workspace: &Workspace) -> Option<usize> {
     *scenario
 }
 
-fn starts_scenario(workspace: &Workspace) -> Callback<usize> {
+fn on_start_scenario(workspace: &Workspace) -> Callback<usize> {
     let system = workspace.player.read(Session::system);
     workspace.on_intent.reform(move |index: usize| {
         let run = match system.playground.scenarios.get(index) {
@@ -67,7 +73,7 @@ fn scenario_select(workspace: &Workspace, chosen: Option<usize>, placeholder: &'
         .set("aria-label", "Scenario")
         .set("title", "Scenario");
     let chosen = chosen.unwrap_or(scenarios.len());
-    select(field, options, chosen, starts_scenario(workspace))
+    select(field, options, chosen, on_start_scenario(workspace))
 }
 
 #[component]
@@ -77,22 +83,24 @@ fn ScenarioBar(props: &Props) -> Html {
     let current = use_scenario(workspace);
     // Reset goes back to the scenario that the reader's changes began from.
     let latest = use_mut_ref(|| 0);
-    let again = props.asked.map(|_| 0).or(current);
-    let again = again.unwrap_or(*latest.borrow());
-    latest.replace(again);
+    let reset_index = props.active_question.map(|_| 0).or(current);
+    let reset_index = reset_index.unwrap_or(*latest.borrow());
+    latest.replace(reset_index);
 
     let name = if questions(system.name).is_empty() {
         scenario_select(workspace, current, "Custom")
     } else {
-        el("h2").id("run-name").text(match (props.asked, current) {
-            (Some(question), _) => format!("What happens if {}?", question.condition),
-            (None, Some(index)) => system.playground.scenarios[index].title.to_owned(),
-            (None, None) => "Your own experiment".to_owned(),
-        })
+        el("h2")
+            .id("run-name")
+            .text(match (props.active_question, current) {
+                (Some(question), _) => format!("What happens if {}?", question.condition),
+                (None, Some(index)) => system.playground.scenarios[index].title.to_owned(),
+                (None, None) => "Your own experiment".to_owned(),
+            })
     };
     let reset = button_of("btn", "Reset")
         .id("reset")
-        .on_click(starts_scenario(workspace).reform(move |_| again));
+        .on_click(on_start_scenario(workspace).reform(move |_| reset_index));
     html! { <>{ name }{ reset }</> }
 }
 
@@ -106,7 +114,7 @@ fn QuestionList(props: &Props) -> Html {
     }
     let item = |question: &'static Question| {
         let ask = button_of("question", format!("{}?", question.condition))
-            .state("aria-pressed", props.asked == Some(question))
+            .state("aria-pressed", props.active_question == Some(question))
             .on_click(workspace.on_intent.reform(move |_| Intent::Ask(question)));
         el("li").child(ask)
     };

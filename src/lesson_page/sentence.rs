@@ -22,24 +22,24 @@ impl PageView<'_> {
         };
         let preface = narration.preface.map(|preface| match preface {
             Preface::Answer(feedback) => answer_feedback(feedback),
-            Preface::Mismatch(words) => el("p").class("feedback muted").id("elsewhere").text(words),
+            Preface::Mismatch(text) => el("p").class("feedback muted").id("elsewhere").text(text),
             Preface::GradedTest(feedback) => test_feedback(feedback),
         });
         let say = el("p").class("say").id("say").set_some("lang", self.lang());
         let say = match &narration.text {
             Text::Step(step) => say.child(prose::sentence(step)),
             Text::Question(question) => say.child(prose::inlines(question)),
-            Text::OffScript(words) => say.text(*words),
+            Text::OffScript(text) => say.text(*text),
             Text::Experiment(report) => self.finding(report),
         };
         let step = &self.state.lesson().steps[narration.step];
         let has_passed = self.state.walkthrough().has_passed(self.state.session());
-        let summary = narration.test_summary.map(|words| {
+        let summary = narration.test_summary.map(|text| {
             let line = el("p").class_if("goal", has_passed, "passed");
-            line.id("goal").text(words.to_owned())
+            line.id("goal").text(text.to_owned())
         });
         let step_text = match self.state.interim_text() {
-            Some(words) => interim::step_text(&words, step),
+            Some(text) => interim::step_text(&text, step),
             None => el("div")
                 .class("told")
                 .child(say)
@@ -48,8 +48,8 @@ impl PageView<'_> {
                 .child_some(summary),
         };
         let step_text = step_text.child_some(self.refusal());
-        let presenter_action = narration.presenter_action.map(|(words, press)| {
-            button_of("back", words)
+        let presenter_action = narration.presenter_action.map(|(text, press)| {
+            button_of("back", text)
                 .id("offer")
                 .on_click(self.presses(press))
         });
@@ -77,11 +77,14 @@ impl PageView<'_> {
         go: El,
     ) -> Html {
         let is_tab = self.state.shows_workspace();
-        // Where room is short the words scroll, and the button stays in view.
+        // Where space is short the text scrolls, and the button stays in view.
         let scrolls = is_tab || self.fills_phone() || self.state.panels().has_tools_open();
         let has_steps = !self.state.content().is_in_article();
-        let steps = has_steps.then(|| self.step_picker(step).child_some(self.standing(step)));
-        let words = el("div")
+        let steps = has_steps.then(|| {
+            self.step_picker(step)
+                .child_some(self.exercise_status(step))
+        });
+        let text_area = el("div")
             .class("words")
             .set_some("tabindex", scrolls.then_some("0"))
             .child_some(preface)
@@ -91,7 +94,7 @@ impl PageView<'_> {
             .id("task")
             .set_some("role", is_tab.then_some("tabpanel"))
             .set("aria-label", if is_tab { "Task" } else { "The lesson" })
-            .child(words)
+            .child(text_area)
             .child(go.class("go").child_some(steps))
             .into()
     }
@@ -117,10 +120,10 @@ impl PageView<'_> {
 
     fn main_button(&self, kind: &MainButton) -> El {
         let button = || button_of("black", kind.label().to_owned()).id("go");
-        let option = |(place, words): (usize, &String)| {
-            button_of("answer", words.clone())
+        let option = |(index, text): (usize, &String)| {
+            button_of("answer", text.clone())
                 .set_some("lang", self.lang())
-                .on_click(self.link.callback(move |_| Message::Answer(place)))
+                .on_click(self.link.callback(move |_| Message::Answer(index)))
         };
         match kind {
             MainButton::Onward(_) => button().on_click(self.presses(Press::Onward)),
@@ -142,15 +145,15 @@ impl PageView<'_> {
     }
 
     /// Says whether an exercise has been solved, or its solution viewed.
-    fn standing(&self, step: usize) -> Option<El> {
+    fn exercise_status(&self, step: usize) -> Option<El> {
         let lesson = self.state.lesson();
         let step = Some(&lesson.steps[step]).filter(|step| step.by_code)?;
-        let (class, words) = match self.site.progress.of(&lesson.slug).standing(&step.id) {
+        let (class, text) = match self.site.progress.of(&lesson.slug).standing(&step.id) {
             Standing::Open => return None,
             Standing::Viewed => ("standing", "Solution viewed"),
             Standing::Solved => ("standing solved", "\u{2713} Solved"),
         };
-        Some(el("span").class(class).id("standing").text(words))
+        Some(el("span").class(class).id("standing").text(text))
     }
 }
 
@@ -168,9 +171,9 @@ fn answer_feedback(feedback: AnswerFeedback) -> El {
 }
 
 fn test_feedback(feedback: &Feedback) -> El {
-    let line = |label: El, words: &str| {
-        let words = el("span").text(words.to_owned());
-        el("p").child(label).child(words)
+    let line = |label: El, text: &str| {
+        let text = el("span").text(text.to_owned());
+        el("p").child(label).child(text)
     };
     let expected = el("b").text("This test expected: ");
     let found = el("b").class("verdict").text("It found: ");

@@ -110,7 +110,7 @@ fn SettingsTab(props: &Props) -> Html {
         .children(
             failed
                 .into_iter()
-                .map(|words| el("p").class("fault").text(words)),
+                .map(|text| el("p").class("fault").text(text)),
         )
         .child_some(later_events(workspace).filter(|_| props.is_lesson))
         .child(more)
@@ -129,12 +129,12 @@ fn server_list(count: u32, chosen: u32, choose: UseStateSetter<u32>) -> El {
 /// The commands after the cursor, each of which can be taken out of the experiment.
 fn later_events(workspace: &Workspace) -> Option<El> {
     let commands = workspace.player.read(later_commands);
-    let item = |(id, words): &(u64, String)| {
+    let item = |(id, text): &(u64, String)| {
         let id = *id;
         let remove = button_of("", "remove")
-            .set("aria-label", format!("Remove {words}"))
+            .set("aria-label", format!("Remove {text}"))
             .on_click(workspace.on_intent.reform(move |_| Intent::Remove(id)));
-        el("li").child(el("span").text(words.clone())).child(remove)
+        el("li").child(el("span").text(text.clone())).child(remove)
     };
     let rest = commands.len().saturating_sub(LATER_EVENTS_MAX);
     let rest = (rest > 0).then(|| el("li").text(format!("and {rest} more on the timeline")));

@@ -88,8 +88,8 @@ pub(super) fn send_cue(window: &Window, state: &LessonState, chart: &StagedChart
 }
 
 /// Sends to another window, if that shows this site.
-fn send(to: &Window, what: &impl Serialize) {
-    let bytes = postcard::to_allocvec(what).unwrap_or_default();
+fn send(to: &Window, message: &impl Serialize) {
+    let bytes = postcard::to_allocvec(message).unwrap_or_default();
     // "/" is the sender's own origin.
     let _ = to.post_message(&Uint8Array::from(&bytes[..]), "/");
 }
@@ -108,8 +108,8 @@ pub fn listen<T: DeserializeOwned + 'static>(notify: Callback<(Window, T)>) -> E
         ))
     };
     EventListener::new(&dom::window(), "message", move |event| {
-        if let Some(heard) = event.dyn_ref().and_then(read) {
-            notify.emit(heard);
+        if let Some(received) = event.dyn_ref().and_then(read) {
+            notify.emit(received);
         }
     })
 }

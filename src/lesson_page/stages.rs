@@ -16,11 +16,11 @@ use crate::workspace::intent::Workspace;
 use crate::workspace::stage::{PaneText, StageWatch, canvases};
 use crate::workspace::watch::{ScreenWatch, SizeWatch};
 
-/// The elements of the stage, and what watches them.
+/// The stage's elements, and the observers of their size, visibility and input.
 #[derive(Default)]
 pub struct Stages {
     /// The element that contains both the mechanisms and the results.
-    pub whole: NodeRef,
+    pub container: NodeRef,
     mechanisms: NodeRef,
     results: NodeRef,
     /// The watchers of the results' canvases and of the mechanisms', in the player's order of
@@ -50,17 +50,17 @@ impl Stages {
         let panes = || 0..session.pane_count();
         let mechanism = |pane: usize| {
             let hidden = pane != followed && !view.shows_every_pane() || shown == Shown::Result;
-            let words =
+            let description =
                 (!hidden).then(|| sentences::mechanism(&playback.mechanism(pane)).join(" "));
-            text(pane, words.unwrap_or_default(), hidden)
+            text(pane, description.unwrap_or_default(), hidden)
         };
         let result = |pane: usize| {
             let view = playback.results(pane);
-            let words = match sentences::headline(&view) {
+            let description = match sentences::headline(&view) {
                 Some(headline) => format!("{} {headline}", view.title),
                 None => sentences::view(&view).join(" "),
             };
-            text(pane, words, false)
+            text(pane, description, false)
         };
         let mechanisms: Vec<_> = panes().map(mechanism).collect();
         let results: Vec<_> = panes().map(result).collect();
@@ -69,7 +69,7 @@ impl Stages {
         el("div")
             .class("stages")
             .id("stages")
-            .node(&self.whole)
+            .node(&self.container)
             .set("data-shown", view_switch::name(shown))
             .child(
                 canvases("mechanism", &self.mechanisms, &mechanisms, false)
@@ -87,8 +87,8 @@ impl Stages {
     pub fn attach(&mut self, workspace: &Workspace, on_resize: impl FnOnce() -> Callback<()>) {
         let player = &workspace.player;
         let panes = player.read(Session::pane_count);
-        let [Some(results), Some(mechanisms), Some(whole)] =
-            [&self.results, &self.mechanisms, &self.whole].map(NodeRef::cast::<Element>)
+        let [Some(results), Some(mechanisms), Some(container)] =
+            [&self.results, &self.mechanisms, &self.container].map(NodeRef::cast::<Element>)
         else {
             return;
         };
@@ -97,7 +97,7 @@ impl Stages {
             .is_some_and(|watch| watch.is_of(&results, panes))
         {
             // A brief moves the whole stage into its board, and back.
-            if self.watched.replace(whole.clone()).as_ref() != Some(&whole) {
+            if self.watched.replace(container.clone()).as_ref() != Some(&container) {
                 self.observers = None;
             }
             // Drop the old watchers first, so that they release the canvases.
@@ -111,18 +111,19 @@ impl Stages {
         self.observers.get_or_insert_with(|| {
             let on_resize = on_resize();
             let player = player.clone();
-            let size = SizeWatch::new(move || on_resize.emit(())).inspect(|size| size.add(&whole));
-            let screen = ScreenWatch::new(&whole, move |visible| player.set_visible(visible));
+            let size =
+                SizeWatch::new(move || on_resize.emit(())).inspect(|size| size.add(&container));
+            let screen = ScreenWatch::new(&container, move |visible| player.set_visible(visible));
             (size, screen)
         });
     }
 
     /// Whether the stage, as it is laid out now, has room for mechanism and results side by side.
     pub fn has_room(&self) -> bool {
-        let whole = self.whole.cast::<Element>();
-        whole.is_some_and(|whole| {
-            let size = picture_size(&whole);
-            if whole.matches("[data-column=narrow] *") == Ok(true) {
+        let container = self.container.cast::<Element>();
+        container.is_some_and(|container| {
+            let size = picture_size(&container);
+            if container.matches("[data-column=narrow] *") == Ok(true) {
                 leaves_room_for_both(size)
             } else {
                 has_room_for_both(size)

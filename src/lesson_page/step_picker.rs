@@ -1,4 +1,5 @@
-//! Where the reader is in the lesson, and the way to any other step.
+//! The step picker, which shows the reader's position in the lesson, and its dialog that lists the
+//! steps.
 
 use std::cmp::Ordering;
 
@@ -73,16 +74,16 @@ pub fn content(props: &ModalProps) -> Html {
     let lesson = &props.lesson.0;
     let current = workspace.player.read(Session::step_index);
     let progress = site.progress.of(&lesson.slug);
-    let standing = |step: &Step, entry: &StepEntry| match step {
+    let status = |step: &Step, entry: &StepEntry| match step {
         // Hide progress while presenting, since it would show the class the presenter's own
         // rehearsal.
         _ if workspace.presenting => None,
-        _ if step.by_code => Some(exercise_standing(progress.standing(&step.id))),
-        _ => entry.is_goal.then(|| goal_standing(&lesson.slug, &step.id)),
+        _ if step.by_code => Some(exercise_status(progress.standing(&step.id))),
+        _ => entry.is_goal.then(|| goal_status(&lesson.slug, &step.id)),
     };
     let item = |(index, (step, entry)): (usize, (&Step, &StepEntry))| {
         let button = button_of("", format!("{}. {}", index + 1, entry.title))
-            .child_some(standing(step, entry))
+            .child_some(status(step, entry))
             .set_some("aria-current", (index == current).then_some("step"))
             .on_click(workspace.on_intent.reform(move |_| Intent::Step(index)));
         el("li").child(button)
@@ -103,7 +104,7 @@ pub fn content(props: &ModalProps) -> Html {
             .child(el("ol").class("menu").children(items))
     });
     let challenges = steps.offers_challenges.then(|| {
-        html! { <Challenges lesson={props.lesson.clone()} is_room={workspace.presenting} /> }
+        html! { <Challenges lesson={props.lesson.clone()} is_presenting={workspace.presenting} /> }
     });
     el("div")
         .child(main)
@@ -119,12 +120,17 @@ fn is_step(LessonRef(lesson): &LessonRef, id: &str) -> bool {
 #[derive(PartialEq, Properties)]
 struct Props {
     lesson: LessonRef,
-    is_room: bool,
+    is_presenting: bool,
 }
 
 /// The list of challenges. Their titles are in the course's outline, which may not have loaded yet.
 #[component]
-fn Challenges(Props { lesson, is_room }: &Props) -> Html {
+fn Challenges(
+    Props {
+        lesson,
+        is_presenting,
+    }: &Props,
+) -> Html {
     let update = use_force_update();
     use_effect_with((), move |()| {
         spawn_local(async move {
@@ -140,7 +146,7 @@ fn Challenges(Props { lesson, is_room }: &Props) -> Html {
         el("p")
             .class("challenge")
             .child(recap::link(Address::of_step(slug, &goal.id)).text(goal.title.clone()))
-            .child_some((!is_room).then(|| goal_standing(slug, &goal.id)))
+            .child_some((!is_presenting).then(|| goal_status(slug, &goal.id)))
     };
     let challenges = goals.iter().filter(|goal| !is_step(lesson, &goal.id));
     el("section")
@@ -149,23 +155,23 @@ fn Challenges(Props { lesson, is_room }: &Props) -> Html {
         .into()
 }
 
-fn goal_standing(slug: &str, id: &str) -> El {
+fn goal_status(slug: &str, id: &str) -> El {
     let result = results::goal(slug, id);
     let is_solved = result.as_ref().is_some_and(GoalResult::is_solved);
     note(is_solved, &results::standing(result.as_ref()))
 }
 
-fn exercise_standing(standing: Standing) -> El {
-    let words = match standing {
+fn exercise_status(standing: Standing) -> El {
+    let text = match standing {
         Standing::Open => "Exercise, not solved yet",
         Standing::Viewed => "Exercise, solution viewed",
         Standing::Solved => "Exercise, solved",
     };
-    note(standing == Standing::Solved, words)
+    note(standing == Standing::Solved, text)
 }
 
-fn note(is_solved: bool, words: &str) -> El {
+fn note(is_solved: bool, text: &str) -> El {
     el("small")
         .class(if is_solved { "right" } else { "muted" })
-        .text(format!(" {words}"))
+        .text(format!(" {text}"))
 }

@@ -75,7 +75,7 @@ async fn load_styles() -> Result<(), Unloaded> {
     style.and(follow)
 }
 
-/// Loads what plays the design briefs of the lesson at a slug.
+/// Loads the activity that plays the design briefs of the lesson with this slug.
 pub(super) async fn load_briefs(slug: String) -> Result<LoadedActivity, Unloaded> {
     brief_loader().await?(slug).await
 }
@@ -86,8 +86,8 @@ pub fn open_file(file: File, handover: &Handover) {
     dom::go(ADDRESS);
 }
 
-/// The names and titles of systems, with the studio at their head.
-pub fn before(systems: &[(String, String)]) -> impl Iterator<Item = (&str, &str)> {
+/// The names and titles of `systems`, with the studio first.
+pub fn with_studio_first(systems: &[(String, String)]) -> impl Iterator<Item = (&str, &str)> {
     let others = systems.iter().filter(|(name, _)| name != "studio");
     std::iter::once(("studio", "Studio: design your own"))
         .chain(others.map(|(name, title)| (name.as_str(), title.as_str())))

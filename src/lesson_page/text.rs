@@ -1,4 +1,5 @@
-//! A step's longer text, the stage in words, and the keys.
+//! The text panels: a step's longer explanation, the stage described in words, and the help on
+//! keys.
 
 use faultline_page::keys::{Group, HOT_KEYS, HotKey, REMOTE_KEYS};
 use faultline_session::Session;
@@ -42,15 +43,15 @@ pub fn in_words(workspace: &Workspace) -> Html {
 
 /// How the page works, and every key, made from the table that handles them.
 pub fn help() -> Html {
-    let words = "Read the text below the stage, then press the black button to continue. You can \
+    let basics = "Read the text below the stage, then press the black button to continue. You can \
          experiment at any time, and Undo reverses any change. Click a node or a message on the \
          stage to break it, or drag across links to partition the network.";
-    let room = "In presenter mode, drag to draw on the stage. A long, straight stroke across links \
+    let presenting = "In presenter mode, drag to draw on the stage. A long, straight stroke across links \
          partitions the network. During a vote, press 1 to add a vote for A, 2 for B, and so on, \
          or hold Shift to remove one.";
     el("div")
-        .child(el("p").text(words))
-        .child(el("p").text(room))
+        .child(el("p").text(basics))
+        .child(el("p").text(presenting))
         .child(keys())
         .into()
 }

@@ -67,7 +67,7 @@ pub struct PanelProps {
 pub struct ModalProps {
     /// Which dialog.
     pub modal: Modal,
-    /// The page around the lesson.
+    /// Site-wide state and callbacks.
     pub site: Site,
     /// The run.
     pub workspace: Workspace,
@@ -103,7 +103,7 @@ pub struct Tools {
     pub end_page: fn(recap::Props) -> Html,
     /// The closing questions and the recap in presenter mode.
     pub ending: fn(ending::Props) -> Html,
-    /// The speaker's window, with letter keys or without.
+    /// Renders the speaker's window, given whether single letters are hot-keys.
     pub speaker: fn(bool) -> Html,
     /// Sends the current cue to the speaker's window.
     pub send_cue: fn(&Window, &LessonState, &StagedChart),
@@ -131,7 +131,7 @@ static TOOLS: Tools = Tools {
     history: code::history_dialog,
 };
 
-/// Loads them, unless that has been done.
+/// Loads the tools, unless that has been done.
 pub async fn load() -> Result<&'static Tools, Unloaded> {
     let (tools, hashes) = join(load_tools(), crate::content::hashes::stop_deferring()).await;
     hashes.and(tools)

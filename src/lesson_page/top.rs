@@ -46,10 +46,10 @@ impl PageView<'_> {
         };
         // Once shown, the control stays, so that it does not vanish under a reader who has just
         // pressed it.
-        let undoes = session.can_undo();
-        let redoes = session.can_redo();
-        let undo = (undoes || redoes)
-            .then(|| press("undo", "Undo", Press::Undo).state("aria-disabled", !undoes));
+        let can_undo = session.can_undo();
+        let can_redo = session.can_redo();
+        let undo = (can_undo || can_redo)
+            .then(|| press("undo", "Undo", Press::Undo).state("aria-disabled", !can_undo));
         el("header")
             .class_if("top", !self.state.shows_tools(), "brief")
             .child(home_link())
@@ -80,7 +80,7 @@ impl PageView<'_> {
         has_article.then(|| el("a").set("href", format!("read/{}/", self.state.lesson().slug)))
     }
 
-    /// Says that this is somebody's copy, or that this browser has one of the lesson.
+    /// A label on an edited copy or, on an original, a link to this browser's copy of it.
     pub(super) fn copy_label(&self) -> Option<El> {
         if self.state.content().copy().is_some() {
             return Some(
@@ -108,7 +108,7 @@ impl PageView<'_> {
 
     fn editor_link(&self) -> El {
         let content = self.state.content();
-        let words = if content.is_story() {
+        let text = if content.is_story() {
             "Edit this story"
         } else if content.is_playground() {
             "Create a story"
@@ -116,10 +116,10 @@ impl PageView<'_> {
             "Edit a copy"
         };
         let address = crate::editor::address_for(self.state);
-        el("a").id("edit-copy").set("href", address).text(words)
+        el("a").id("edit-copy").set("href", address).text(text)
     }
 
-    /// From a lesson to the playground of its system.
+    /// The link from a lesson to the playground of its system.
     fn playground_link(&self) -> Option<El> {
         let address = Address::lesson(&self.state.lesson().opening.system).to_string();
         (!self.state.content().is_playground())
@@ -166,7 +166,7 @@ impl PageView<'_> {
             item("speaker", "Speaker view", Press::Speaker),
             item("open-room", "Live room", Press::LiveRoom),
             self.editor_link(),
-            print("print", "Print a worksheet", Paper::Sheet),
+            print("print", "Print a worksheet", Paper::Worksheet),
             print("print-key", "Print the answer key", Paper::Key),
         ];
         let votes = has_votes.then(|| item("save-votes", "Download the votes", Press::SaveVotes));
@@ -254,15 +254,15 @@ impl PageView<'_> {
     }
 
     fn comparison_notice(&self) -> Option<El> {
-        let words = self.state.comparison_notice()?;
+        let text = self.state.comparison_notice()?;
         let has_hashes = self.state.session().system().name == hash_page::SYSTEM;
         let link = has_hashes.then(|| {
             el("a")
                 .set("href", "#/hash")
                 .text("Compare two hashes in the hash playground.")
         });
-        let words = el("span").text(format!("{words} "));
-        Some(el("p").child(words).child_some(link))
+        let text = el("span").text(format!("{text} "));
+        Some(el("p").child(text).child_some(link))
     }
 }
 

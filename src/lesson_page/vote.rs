@@ -53,15 +53,15 @@ fn draw(page: &PageView, piece: Piece) -> Option<Html> {
 fn view(tally: &Tally, on_press: &Callback<Press>) -> El {
     let outcome = tally.outcome.as_ref();
     let caption = outcome.and_then(|outcome| outcome.chart_caption.as_ref());
-    let option = |(index, words): (usize, &String)| {
+    let option = |(index, text): (usize, &String)| {
         let is_right = outcome.is_some_and(|outcome| outcome.right.contains(&index));
         let typed = tally.typed.as_ref();
-        let field = typed.map(|totals| total_field(index, words, totals[index], on_press));
+        let field = typed.map(|totals| total_field(index, text, totals[index], on_press));
         let cast = tally
             .tied
             .contains(&index)
             .then(|| casting_vote(index, on_press));
-        ballot(index, words, is_right)
+        ballot(index, text, is_right)
             .child_some(field.or(cast))
             .child_some(outcome.map(|outcome| shares(outcome, index)))
     };
@@ -76,24 +76,25 @@ fn view(tally: &Tally, on_press: &Callback<Press>) -> El {
             Some(outcome) => legend(outcome),
             None => turnout(&tally.turnout),
         });
-    let reason = caption.map(|words| {
-        let onward = button_of("black", "Continue").on_click(on_press.reform(|_| Press::Onward));
+    let reason = caption.map(|text| {
+        let continue_button =
+            button_of("black", "Continue").on_click(on_press.reform(|_| Press::Onward));
         let right = outcome.and_then(|outcome| tally.options.get(*outcome.right.first()?));
         let answer =
             right.map(|right| el("mark").text(format!("{}.", right.trim_end_matches('.'))));
-        let words = el("span").text(format!(" {}", unbroken(words)));
+        let text = el("span").text(format!(" {}", unbroken(text)));
         el("div")
             .class("vote-reason")
-            .child(el("p").child_some(answer).child(words))
-            .child(onward)
+            .child(el("p").child_some(answer).child(text))
+            .child(continue_button)
     });
-    // The lesson's words and button give way to the presenter's own question.
-    let own = tally.own_button.map(|words| {
-        let onward = button_of("black", words).on_click(on_press.reform(|_| Press::Onward));
+    // The presenter's own question replaces the lesson's text and button.
+    let own_question = tally.own_button.map(|text| {
+        let continue_button = button_of("black", text).on_click(on_press.reform(|_| Press::Onward));
         el("div")
             .class("vote-question")
             .child(el("h3").text(tally.question.clone()))
-            .child(onward)
+            .child(continue_button)
     });
     el("section")
         .class_if("vote", caption.is_some(), "vote-chart")
@@ -101,7 +102,7 @@ fn view(tally: &Tally, on_press: &Callback<Press>) -> El {
         .flag("data-open", tally.is_open)
         .set("aria-label", "Audience vote")
         .child_some(caption.map(|_| el("h2").text(unbroken(&tally.question))))
-        .child_some(own)
+        .child_some(own_question)
         .child(
             el("ol")
                 .class("ballots")
@@ -113,7 +114,7 @@ fn view(tally: &Tally, on_press: &Callback<Press>) -> El {
 
 /// An option of the vote. It is labelled with a letter, which suits voting cards and cannot be
 /// mistaken for a numeric answer.
-pub fn ballot(index: usize, words: &str, is_right: bool) -> El {
+pub fn ballot(index: usize, text: &str, is_right: bool) -> El {
     let tick = is_right.then(|| {
         el("span")
             .class("ballot-tick")
@@ -128,7 +129,7 @@ pub fn ballot(index: usize, words: &str, is_right: bool) -> El {
                 .class("ballot-letter")
                 .text(letter(index).to_string()),
         )
-        .child(el("b").text(unbroken(words)))
+        .child(el("b").text(unbroken(text)))
         .child_some(tick);
     el("li").class_if("ballot", is_right, "right").child(name)
 }
@@ -142,11 +143,11 @@ fn turnout(turnout: &Turnout) -> El {
 }
 
 /// Why the phones are not taking part.
-fn warning(words: impl Into<AttrValue>) -> El {
-    el("strong").class("room-warning").text(words)
+fn warning(text: impl Into<AttrValue>) -> El {
+    el("strong").class("room-warning").text(text)
 }
 
-/// A bar, as a part of the longest, with its figure.
+/// A bar whose length is relative to the longest, with its figure.
 fn bar(length: u32, longest: u32, name: &str, figure: String) -> El {
     el("div")
         .class("vote-bar")
@@ -191,7 +192,7 @@ fn casting_vote(index: usize, on_press: &Callback<Press>) -> El {
         .on_click(on_press.reform(move |_| Press::Hand(index, 1)))
 }
 
-fn total_field(index: usize, words: &str, total: u16, on_press: &Callback<Press>) -> El {
+fn total_field(index: usize, text: &str, total: u16, on_press: &Callback<Press>) -> El {
     let typed = move |event: InputEvent| {
         let mut digits = event.target_unchecked_into::<HtmlInputElement>().value();
         digits.retain(|letter| letter.is_ascii_digit());
@@ -210,7 +211,7 @@ fn total_field(index: usize, words: &str, total: u16, on_press: &Callback<Press>
         .set("maxlength", "4")
         .set("autocomplete", "off")
         .set("placeholder", "0")
-        .set("aria-label", format!("Votes for {words}"))
+        .set("aria-label", format!("Votes for {text}"))
         .value(match total {
             0 => String::new(),
             total => total.to_string(),

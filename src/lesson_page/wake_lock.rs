@@ -32,21 +32,21 @@ impl Drop for Lock {
 
 /// Holds a wake lock until the listener is dropped, if the browser grants one.
 pub fn hold() -> EventListener {
-    let held = Rc::new(RefCell::new(None));
-    let renew = move || spawn_local(acquire(Rc::downgrade(&held)));
+    let slot = Rc::new(RefCell::new(None));
+    let renew = move || spawn_local(acquire(Rc::downgrade(&slot)));
     renew();
     // The browser takes the lock away whenever the page is hidden.
     EventListener::new(&dom::document(), "visibilitychange", move |_| renew())
 }
 
-async fn acquire(held: Weak<RefCell<Option<Lock>>>) {
+async fn acquire(slot: Weak<RefCell<Option<Lock>>>) {
     if let Ok(promise) = request("screen")
         && let Ok(sentinel) = JsFuture::from(promise).await
     {
         // If the lock is no longer wanted by now, dropping `lock` releases it.
         let lock = Lock(sentinel.unchecked_into());
-        if let Some(held) = held.upgrade() {
-            held.replace(Some(lock));
+        if let Some(slot) = slot.upgrade() {
+            slot.replace(Some(lock));
         }
     }
 }

@@ -22,7 +22,7 @@ use crate::workspace::sliding_chart::SlidingChart;
 
 /// Results that arrive faster than this are drawn together.
 const REDRAW_MS: u32 = 100;
-const REMEMBERED: usize = 8;
+const MAX_RECENT: usize = 8;
 
 thread_local! {
     /// Recent sweeps, each with the index of its selected x value, cached to avoid repeating runs.
@@ -31,9 +31,9 @@ thread_local! {
 
 /// A sweep that has been checked, without its results.
 #[derive(Clone)]
-pub struct Blank(pub Rc<Curves>);
+pub struct CheckedSweep(pub Rc<Curves>);
 
-impl PartialEq for Blank {
+impl PartialEq for CheckedSweep {
     fn eq(&self, other: &Self) -> bool {
         self.0.plan() == other.0.plan()
     }
@@ -41,7 +41,7 @@ impl PartialEq for Blank {
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    pub sweep: Blank,
+    pub sweep: CheckedSweep,
     pub theme: &'static Theme,
     /// Passes a notice that leads back to the chart to the page of a point's run.
     pub handover: &'static Handover,
@@ -59,7 +59,7 @@ pub struct Props {
     pub on_edit: Option<Callback<()>>,
     /// Called with a better metric if the chart turns out uninformative.
     #[prop_or_default]
-    pub on_dull: Callback<&'static str>,
+    pub on_better_metric: Callback<&'static str>,
 }
 
 pub struct Figure {
@@ -95,7 +95,7 @@ impl Component for Figure {
     fn create(ctx: &Context<Self>) -> Self {
         let mut figure = Self {
             curves: Curves::clone(&ctx.props().sweep.0),
-            pool: Pool::new(ctx.link().callback(|(id, heard)| Msg::Heard(id, heard))),
+            pool: Pool::new(ctx.link().callback(|(id, event)| Msg::Heard(id, event))),
             selected: 0,
             shows_table: false,
             outcome: None,
@@ -132,8 +132,8 @@ impl Component for Figure {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Heard(id, heard) => {
-                self.pool.hear(id, heard, &mut self.curves);
+            Msg::Heard(id, event) => {
+                self.pool.handle_event(id, event, &mut self.curves);
                 if self.pool.is_busy() {
                     let link = ctx.link().clone();
                     let redraw = move || link.send_message(Msg::Redraw);
@@ -151,12 +151,12 @@ impl Component for Figure {
             Msg::Table => self.shows_table = !self.shows_table,
             Msg::Share => self.share(ctx),
             Msg::Copied(result) => {
-                let words = if result.is_ok() {
+                let text = if result.is_ok() {
                     "Link copied."
                 } else {
                     "Copy this link:"
                 };
-                self.outcome = Some(words.to_owned());
+                self.outcome = Some(text.to_owned());
                 self.link = result.err();
             }
             Msg::SaveSvg => self.save(&self.curves.svg(), "svg", "image/svg+xml"),
@@ -219,7 +219,7 @@ impl Figure {
     fn remember(&self) {
         RECENT.with_borrow_mut(|recent| {
             recent.insert(0, (self.curves.clone(), self.selected));
-            recent.truncate(REMEMBERED);
+            recent.truncate(MAX_RECENT);
         });
     }
 
@@ -228,13 +228,13 @@ impl Figure {
             self.remember();
         }
         if let Some(metric) = self.curves.livelier_metric() {
-            ctx.props().on_dull.emit(metric);
+            ctx.props().on_better_metric.emit(metric);
         }
     }
 
     fn chart(&self, marks: &[String]) -> Chart {
         let mut chart = self.curves.chart(Some(self.selected));
-        marks.iter().for_each(|words| chart.highlight(words));
+        marks.iter().for_each(|text| chart.highlight(text));
         chart
     }
 

@@ -1,4 +1,5 @@
-//! Beside a sweep's chart: the values at the slider, the progress, and ways to take the chart away.
+//! The panel beside a sweep's chart: the values at the slider, the progress, and buttons to share
+//! or save the chart.
 
 use yew::prelude::*;
 
@@ -58,24 +59,24 @@ impl Figure {
             .child(el("i").set("style", format!("background:{colour}")))
             .child(el("span").text(title))
             .child(el("b").text(figure.unwrap_or_default()))
-            .child_some(warning.map(|words| el("small").class("fault").text(words)))
+            .child_some(warning.map(|text| el("small").class("fault").text(text)))
     }
 
     fn progress(&self, ctx: &Context<Self>) -> El {
         let curves = &self.curves;
         let pool = &self.pool;
-        let all = curves.run_count();
-        let done = all - curves.pending().count();
-        let troubles = pool.trouble.clone().into_iter().chain(curves.warning());
-        let trouble = troubles.reduce(|first, second| format!("{first} {second}"));
-        let trouble = trouble.filter(|_| !pool.is_busy());
+        let total = curves.run_count();
+        let done = total - curves.pending().count();
+        let errors = pool.error.clone().into_iter().chain(curves.warning());
+        let error = errors.reduce(|first, second| format!("{first} {second}"));
+        let error = error.filter(|_| !pool.is_busy());
         // The status omits the running count, which would overwhelm a screen reader.
-        let words = match trouble.clone() {
+        let text = match error.clone() {
             Some(why) => why,
             None if pool.loading == Some(Loading::AwaitsBuild) => AWAITS_BUILD.to_owned(),
             None if pool.loading.is_some() => "Loading the Python engine\u{2026}".to_owned(),
-            None if pool.is_busy() => format!("Simulating {all} runs\u{2026}"),
-            None if done < all => format!("Stopped after {done} of {all} runs."),
+            None if pool.is_busy() => format!("Simulating {total} runs\u{2026}"),
+            None if done < total => format!("Stopped after {done} of {total} runs."),
             None if curves.is_flat() => {
                 "In these runs, this parameter makes no difference to this metric.".to_owned()
             }
@@ -83,7 +84,7 @@ impl Figure {
         };
         let share = match pool.loading {
             Some(Loading::Arrived(share)) => share,
-            _ => done as f64 / all as f64,
+            _ => done as f64 / total as f64,
         };
         let bar = el("progress")
             .set("aria-label", "Progress of the sweep")
@@ -97,16 +98,16 @@ impl Figure {
             .class("sweep-progress")
             .child(
                 el("p")
-                    .class_if("sweep-status", trouble.is_some(), "fault")
+                    .class_if("sweep-status", error.is_some(), "fault")
                     .set("role", "status")
-                    .text(words),
+                    .text(text),
             )
-            .children([bar, button].into_iter().filter(|_| done < all))
+            .children([bar, button].into_iter().filter(|_| done < total))
     }
 
     fn actions(&self, ctx: &Context<Self>) -> El {
-        let action = |name: &'static str, words: &'static str, msg: fn() -> Msg| {
-            button_of("btn", words)
+        let action = |name: &'static str, text: &'static str, msg: fn() -> Msg| {
+            button_of("btn", text)
                 .set("data-action", name)
                 .on_click(ctx.link().callback(move |_| msg()))
         };

@@ -17,7 +17,7 @@ pub struct Pool {
     /// The Python engine's loading progress.
     pub loading: Option<Loading>,
     /// Why the work has ended early.
-    pub trouble: Option<String>,
+    pub error: Option<String>,
 }
 
 struct Worker {
@@ -27,14 +27,14 @@ struct Worker {
 }
 
 impl Pool {
-    /// The workers' messages go to the callback, which should pass them to [`Pool::hear`].
+    /// The workers' messages go to the callback, which should pass them to [`Pool::handle_event`].
     pub fn new(notify: Callback<(u32, Heard)>) -> Self {
         Self {
             workers: Vec::new(),
             last_id: 0,
             notify,
             loading: None,
-            trouble: None,
+            error: None,
         }
     }
 
@@ -51,28 +51,28 @@ impl Pool {
     /// Starts the runs that have no result yet.
     pub fn start(&mut self, curves: &Curves) {
         self.stop();
-        self.trouble = None;
-        let wanted = if curves.has_program() {
+        self.error = None;
+        let worker_count = if curves.has_program() {
             // Use one worker, because the Python engine takes too much memory to run several.
             1
         } else {
             (dom::window().navigator().hardware_concurrency() - 1.0).clamp(1.0, MAX_WORKERS)
                 as usize
         };
-        while self.workers.len() < wanted.min(curves.pending().count()) {
+        while self.workers.len() < worker_count.min(curves.pending().count()) {
             match self.connect(curves.has_program()) {
                 Some(worker) => self.workers.push(worker),
-                None => return self.give_up(wire::lost()),
+                None => return self.abort(wire::lost()),
             }
         }
-        self.hand_out(curves);
+        self.assign_runs(curves);
     }
 
     fn connect(&mut self, needs_python: bool) -> Option<Worker> {
         self.last_id += 1;
         let id = self.last_id;
         let notify = self.notify.clone();
-        let notify = move |heard| notify.emit((id, heard));
+        let notify = move |event| notify.emit((id, event));
         let wire = if needs_python {
             Wire::new(notify)?
         } else {
@@ -85,7 +85,7 @@ impl Pool {
         })
     }
 
-    fn hand_out(&mut self, curves: &Curves) {
+    fn assign_runs(&mut self, curves: &Curves) {
         let taken: Vec<_> = self
             .workers
             .iter()
@@ -106,11 +106,11 @@ impl Pool {
     }
 
     /// Records a worker's result, and gives it the next run.
-    pub fn hear(&mut self, id: u32, heard: Heard, curves: &mut Curves) {
+    pub fn handle_event(&mut self, id: u32, event: Heard, curves: &mut Curves) {
         let Some(worker) = self.workers.iter_mut().find(|worker| worker.id == id) else {
             return;
         };
-        match heard {
+        match event {
             Heard::Loading(loading) => self.loading = loading,
             Heard::Done(_) => {}
             Heard::EngineReply(_, EngineReply::Outcomes { outcomes, fault }) => {
@@ -126,23 +126,23 @@ impl Pool {
                 if let Some(run) = worker.run.take() {
                     curves.record(run, result);
                 }
-                self.hand_out(curves);
+                self.assign_runs(curves);
             }
-            Heard::EngineReply(..) => self.give_up(wire::OTHER_VERSION),
+            Heard::EngineReply(..) => self.abort(wire::OTHER_VERSION),
             Heard::Failed(failure) => {
                 // Record the failure, so that continuing the sweep skips the run that crashed the
                 // worker.
                 if let Some(run) = worker.run.filter(|_| failure.by_program) {
                     curves.record(run, Err(failure.message.clone()));
                 }
-                self.give_up(&failure.sentence());
+                self.abort(&failure.sentence());
             }
         }
     }
 
-    fn give_up(&mut self, why: &str) {
+    fn abort(&mut self, why: &str) {
         self.workers.clear();
         self.loading = None;
-        self.trouble = Some(why.to_owned());
+        self.error = Some(why.to_owned());
     }
 }

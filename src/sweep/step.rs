@@ -10,7 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::StagedChart;
-use super::figure::{Blank, Figure};
+use super::figure::{CheckedSweep, Figure};
 use crate::app::dom;
 use crate::app::el::{button_of, el};
 use crate::app::handover::Handover;
@@ -24,7 +24,7 @@ pub fn content(
     staged_chart: StagedChart,
     on_edit: Option<Callback<()>>,
 ) -> Html {
-    let (slug, step) = workspace.player.read(place);
+    let (slug, step) = workspace.player.read(slug_and_step);
     let home = copy::within(Address::of_step(&slug, &step))
         + if on_edit.is_some() { "" } else { "&embed" };
     let home = if Address::has_text(&dom::fragment()) {
@@ -34,7 +34,7 @@ pub fn content(
     };
     let theme = workspace.theme;
     let marks = workspace.player.read(Session::focus).marks;
-    let content = Callback::from(move |sweep: Blank| {
+    let content = Callback::from(move |sweep: CheckedSweep| {
         html! {
             <Figure
                 {sweep}
@@ -47,11 +47,11 @@ pub fn content(
             />
         }
     });
-    html! { <Fetched key={step} workspace={workspace.clone()} {content} /> }
+    html! { <WithStepSweep key={step} workspace={workspace.clone()} {content} /> }
 }
 
 /// The lesson's slug and the step's id.
-fn place(session: &Session) -> (String, String) {
+fn slug_and_step(session: &Session) -> (String, String) {
     let slug = session.lesson().map(|lesson| lesson.slug.clone());
     (slug.unwrap_or_default(), session.step_id().to_owned())
 }
@@ -59,19 +59,19 @@ fn place(session: &Session) -> (String, String) {
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub workspace: Workspace,
-    pub content: Callback<Blank, Html>,
+    pub content: Callback<CheckedSweep, Html>,
 }
 
-/// Its contents, once the current step's sweep has loaded.
+/// Loads the current step's sweep, and then renders `content` with it.
 #[component]
-pub fn Fetched(props: &Props) -> Html {
+pub fn WithStepSweep(props: &Props) -> Html {
     let loaded = use_state(|| None);
     let load = {
         let loaded = loaded.clone();
         let player = props.workspace.player.clone();
         Callback::from(move |()| {
             let loaded = loaded.clone();
-            let sweep = sweep_at(player.read(Session::system), player.read(place));
+            let sweep = sweep_at(player.read(Session::system), player.read(slug_and_step));
             spawn_local(async move { loaded.set(Some(sweep.await)) });
         })
     };
@@ -79,7 +79,7 @@ pub fn Fetched(props: &Props) -> Html {
     use_effect_with((), move |()| load.emit(()));
     let note = el("p").class("loading").set("role", "status");
     match &*loaded {
-        Some(Some(sweep)) => props.content.emit(Blank::clone(sweep)),
+        Some(Some(sweep)) => props.content.emit(CheckedSweep::clone(sweep)),
         Some(None) => note
             .text("The chart did not load. Check your connection. ")
             .child(button_of("btn", "Try again").on_click(retry))
@@ -88,8 +88,11 @@ pub fn Fetched(props: &Props) -> Html {
     }
 }
 
-async fn sweep_at(system: &'static SystemInfo, (slug, step): (String, String)) -> Option<Blank> {
+async fn sweep_at(
+    system: &'static SystemInfo,
+    (slug, step): (String, String),
+) -> Option<CheckedSweep> {
     let sweeps: Vec<StepSweep> = fetch(&format!("{slug}.sweeps.bin")).await.ok()?;
     let sweep = sweeps.into_iter().find(|sweep| sweep.step == step)?;
-    Some(Blank(Rc::new(Curves::new(system, sweep.plan).ok()?)))
+    Some(CheckedSweep(Rc::new(Curves::new(system, sweep.plan).ok()?)))
 }

@@ -10,8 +10,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::figure::{Blank, Figure};
-use super::step::Fetched;
+use super::figure::{CheckedSweep, Figure};
+use super::step::WithStepSweep;
 use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::app::handover::Handover;
@@ -31,13 +31,13 @@ const VALUES_HELP: &str = "Values are a list, such as 1, 2, 5, or a range with a
      Each seed repeats the runs with other random choices.";
 
 pub fn content(workspace: &Workspace, handover: &'static Handover, starts_from_step: bool) -> Html {
-    let own = workspace.clone();
+    let form_workspace = workspace.clone();
     let content = Callback::from(
-        move |first: Option<Blank>| html! { <WhatIf workspace={own.clone()} {handover} {first} /> },
+        move |first: Option<CheckedSweep>| html! { <WhatIf workspace={form_workspace.clone()} {handover} {first} /> },
     );
     if starts_from_step {
         let content = content.reform(Some);
-        html! { <Fetched workspace={workspace.clone()} {content} /> }
+        html! { <WithStepSweep workspace={workspace.clone()} {content} /> }
     } else {
         content.emit(None)
     }
@@ -47,13 +47,13 @@ pub fn content(workspace: &Workspace, handover: &'static Handover, starts_from_s
 struct Props {
     workspace: Workspace,
     handover: &'static Handover,
-    first: Option<Blank>,
+    first: Option<CheckedSweep>,
 }
 
 struct WhatIf {
     form: Form,
     /// The last sweep that was valid.
-    sweep: Option<Blank>,
+    sweep: Option<CheckedSweep>,
     problem: Option<String>,
     /// Whether the sweep is still the automatic suggestion, which a better one may replace.
     is_suggested: bool,
@@ -145,15 +145,15 @@ impl Component for WhatIf {
         };
         let theme = ctx.props().workspace.theme;
         let handover = ctx.props().handover;
-        let on_dull = ctx.link().callback(Msg::Suggest);
+        let on_better_metric = ctx.link().callback(Msg::Suggest);
         el("div")
             .class("what-if")
             .child(el("div").class("sweep-form").children(fields))
             .child(el("div").id("sweep-note").child(note))
             .child_some(
-                self.sweep
-                    .clone()
-                    .map(|sweep| html! { <Figure {sweep} {theme} {handover} {on_dull} /> }),
+                self.sweep.clone().map(
+                    |sweep| html! { <Figure {sweep} {theme} {handover} {on_better_metric} /> },
+                ),
             )
             .into()
     }
@@ -176,7 +176,7 @@ impl WhatIf {
                     let run = crate::content::copy::within(run);
                     dom::replace_fragment(&format!("{run}&sweep={code}"));
                 }
-                self.sweep = Some(Blank(Rc::new(curves)));
+                self.sweep = Some(CheckedSweep(Rc::new(curves)));
                 self.problem = None;
             }
             Err(why) => self.problem = Some(format!("This cannot be plotted: {why}")),

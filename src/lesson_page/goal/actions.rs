@@ -13,22 +13,24 @@ use crate::workspace::keys::Press;
 impl GoalView<'_> {
     pub fn actions(&self) -> El {
         let Self { page, active } = *self;
-        let button = |id: &'static str, words: &'static str| button_of("btn", words).id(id).key(id);
-        let own = |id, words, message: GoalMessage| {
-            button(id, words).on_click(page.link.callback(move |_| Message::Goal(message)))
+        let button = |id: &'static str, label: &'static str| button_of("btn", label).id(id).key(id);
+        let goal_button = |id, label, message: GoalMessage| {
+            button(id, label).on_click(page.link.callback(move |_| Message::Goal(message)))
         };
-        let key = |id, words, press: Press| button(id, words).on_click(page.presses(press));
+        let key_button = |id, label, press: Press| button(id, label).on_click(page.presses(press));
         let mut buttons = Vec::new();
         if !active.board().is_won() {
             // Use `aria-disabled`, because a disabled button would lose the keyboard focus.
             let can_undo = active.can_undo(page.state);
-            buttons.push(key("goal-undo", "Undo", Press::Undo).state("aria-disabled", !can_undo));
-            let mut aids = vec![own("goal-hint", "Hint", GoalMessage::Hint)];
-            aids.extend(
-                (!active.goal().solution.is_empty())
-                    .then(|| key("goal-show", "Show me", Press::Solve)),
+            buttons.push(
+                key_button("goal-undo", "Undo", Press::Undo).state("aria-disabled", !can_undo),
             );
-            aids.push(own(
+            let mut help_buttons = vec![goal_button("goal-hint", "Hint", GoalMessage::Hint)];
+            help_buttons.extend(
+                (!active.goal().solution.is_empty())
+                    .then(|| key_button("goal-show", "Show me", Press::Solve)),
+            );
+            help_buttons.push(goal_button(
                 "goal-skip",
                 if active.goal().is_challenge() {
                     "Leave"
@@ -38,41 +40,49 @@ impl GoalView<'_> {
                 GoalMessage::Skip,
             ));
             if page.fills_phone() {
-                buttons.push(self.help(aids));
+                buttons.push(self.help(help_buttons));
             } else {
-                buttons.extend(aids);
+                buttons.extend(help_buttons);
             }
         } else if active.is_uncounted() {
-            let words = if active.goal().has_variants() {
+            let label = if active.goal().has_variants() {
                 "New problem"
             } else {
                 "Play again"
             };
-            buttons.push(own("goal-again", words, GoalMessage::Restart));
+            buttons.push(goal_button("goal-again", label, GoalMessage::Restart));
         } else if active.author() == Author::Solution || active.is_shared() {
-            buttons.push(own("goal-again", "Try it yourself", GoalMessage::Restart));
+            buttons.push(goal_button(
+                "goal-again",
+                "Try it yourself",
+                GoalMessage::Restart,
+            ));
         } else {
-            buttons.push(own("goal-again", "Play again", GoalMessage::Restart));
-            let words = if active.was_link_copied() == Some(true) {
+            buttons.push(goal_button(
+                "goal-again",
+                "Play again",
+                GoalMessage::Restart,
+            ));
+            let label = if active.was_link_copied() == Some(true) {
                 "Link copied"
             } else {
                 "Copy link"
             };
             buttons.push(
-                own("goal-copy", words, GoalMessage::CopyLink)
+                goal_button("goal-copy", label, GoalMessage::CopyLink)
                     .set("title", "A link to your solution, to share or hand in"),
             );
         }
         // On a phone the main button appears where the answer was, so a double tap would skip the
         // feedback.
         let follows_answer = page.fills_phone() && active.board().feedback.is_some();
-        let go_onward = page.presses(Press::Onward);
+        let advance = page.presses(Press::Onward);
         let on_click = yew::Callback::from(move |event: MouseEvent| {
             if !follows_answer || event.detail() < 2 {
-                go_onward.emit(event);
+                advance.emit(event);
             }
         });
-        let onward = button_of("black", active.main_button(page.state))
+        let main_button = button_of("black", active.main_button(page.state))
             .id("go")
             .state("aria-disabled", active.is_main_button_idle(page.state))
             .flag("data-quiet", active.awaits_first_move())
@@ -80,11 +90,11 @@ impl GoalView<'_> {
         el("div")
             .class("turn-actions")
             .child(el("div").children(buttons))
-            .child(onward)
+            .child(main_button)
     }
 
     /// On a phone, the single menu that gathers all help for a learner who is stuck.
-    fn help(&self, aids: Vec<El>) -> El {
+    fn help(&self, help_buttons: Vec<El>) -> El {
         let moves = (self.active.goal().kind() == Kind::Break).then(|| {
             let on_move = self.on_move().reform(|command| {
                 menu::close();
@@ -93,7 +103,7 @@ impl GoalView<'_> {
             self.list(&self.page.workspace.player.view(0).cluster, &on_move)
         });
         let items = el("div")
-            .child(menu::list(aids.into_iter().map(menu::closing)))
+            .child(menu::list(help_buttons.into_iter().map(menu::closing)))
             .child_some(moves);
         el("details")
             .class("menu")

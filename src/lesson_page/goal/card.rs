@@ -1,4 +1,4 @@
-//! Beside the stage: the checklist, the controls and the rules.
+//! A goal's card beside the stage: the checklist, the controls and the rules.
 
 use faultline_exports::html::unbroken;
 use faultline_goals::{Kind, Line, Mark, moves_text};
@@ -15,8 +15,9 @@ pub fn slot(part: Option<El>) -> Html {
     part.map(Html::from).unwrap_or_default()
 }
 
+/// The icon for the status of a checklist item.
 pub fn sign(mark: Mark) -> El {
-    let words = match mark {
+    let text = match mark {
         Mark::Met => "Done:",
         Mark::Holding => "True so far:",
         Mark::Missed => "Missed:",
@@ -26,7 +27,7 @@ pub fn sign(mark: Mark) -> El {
         .class("sign")
         .set("data-mark", mark.name())
         .set("role", "img")
-        .set("aria-label", words)
+        .set("aria-label", text)
 }
 
 /// Instructions as they apply to the reader's device.
@@ -41,7 +42,7 @@ pub fn for_device(text: String) -> String {
 }
 
 /// A collapsible section of a phone's card, which leaves more room for the task or the verdict.
-fn folded(id: &'static str, title: &'static str, content: El) -> El {
+fn collapsible(id: &'static str, title: &'static str, content: El) -> El {
     let reveal = Callback::from(|_| dom::show_soon("#goal-card details[open]:focus-within"));
     el("details")
         .id(id)
@@ -59,7 +60,7 @@ impl GoalView<'_> {
         let has_controls = !self.page.fills_phone();
         let dials = board.dials.iter().filter_map(|dial| match &board.chart {
             Some(chart) if has_controls => Some(dials::charted(dial, chart, theme, on_move)),
-            Some(chart) => Some(folded(
+            Some(chart) => Some(collapsible(
                 "goal-chart",
                 "Chart of your tests",
                 dials::charted(dial, chart, theme, on_move),
@@ -84,11 +85,11 @@ impl GoalView<'_> {
             .active
             .coaching(self.page.state)
             .filter(|_| has_controls)
-            .map(|words| el("p").id("coach").text(for_device(words)));
+            .map(|text| el("p").id("coach").text(for_device(text)));
         // A goal that asks for decisions shows their outcomes beneath the headline instead.
         let is_decision = self.active.goal().kind() == Kind::Decide;
         let checklist = if !has_controls && board.is_won() && !is_decision {
-            folded("solved-checklist", "Checklist complete", self.checklist())
+            collapsible("solved-checklist", "Checklist complete", self.checklist())
         } else {
             let tally = (is_break && has_controls).then(|| self.tally("p"));
             self.checklist().child_some(tally)
@@ -99,7 +100,7 @@ impl GoalView<'_> {
             .set("aria-label", "Your goal")
             .set("tabindex", "0")
             .child(checklist)
-            .child(slot(has_controls.then(|| self.asking())))
+            .child(slot(has_controls.then(|| self.question_and_choices())))
             .child(el("div").class("dials").children(dials))
             .child(slot(coaching))
             .child(slot(rules))
@@ -113,13 +114,13 @@ impl GoalView<'_> {
         let dials = board.dials.iter().map(|dial| dials::view(dial, &on_move));
         el("div")
             .id("goal-controls")
-            .child(self.asking())
+            .child(self.question_and_choices())
             .child(el("div").class("dials").children(dials))
     }
 
-    fn asking(&self) -> El {
+    fn question_and_choices(&self) -> El {
         let question = self.active.board().question.as_ref();
-        let question = question.map(|words| el("p").id("question").text(unbroken(words)));
+        let question = question.map(|text| el("p").id("question").text(unbroken(text)));
         el("div")
             .class("asking")
             .child(slot(question))
@@ -143,7 +144,7 @@ impl GoalView<'_> {
                 .child(el("span").class("shows").text(unbroken(&line.shows)))
         };
         let count = |mark| lines.iter().filter(|line| line.mark == mark).count();
-        let standing = match (count(Mark::Met), count(Mark::Holding)) {
+        let summary = match (count(Mark::Met), count(Mark::Holding)) {
             _ if self.active.goal().kind() == Kind::Decide => {
                 self.active.board().caption.clone().unwrap_or_default()
             }
@@ -153,7 +154,7 @@ impl GoalView<'_> {
         let head = el("div")
             .class("checklist-head")
             .child(el("h3").text("Goal"))
-            .child(el("span").text(standing));
+            .child(el("span").text(summary));
         el("div").class("checklist").child(head).child(
             el("ul")
                 .id("checklist")
@@ -161,23 +162,25 @@ impl GoalView<'_> {
         )
     }
 
+    /// The number of moves made, beside the limit and the par (a number of moves known to be
+    /// enough).
     pub fn tally(&self, tag: &'static str) -> El {
-        let made = self.active.board().moves;
+        let moves = self.active.board().moves;
         let par = self.active.goal().par();
         let unit = match self.active.board().max_moves {
-            Some(most) => format!("of {} used", moves_text(most)),
-            None if made == 1 => "move so far".to_owned(),
+            Some(max_moves) => format!("of {} used", moves_text(max_moves)),
+            None if moves == 1 => "move so far".to_owned(),
             None => "moves so far".to_owned(),
         };
-        let enough = (par > 0 && self.active.board().max_moves != Some(par)).then(|| {
+        let par_note = (par > 0 && self.active.board().max_moves != Some(par)).then(|| {
             el("span")
                 .class("shows")
                 .text(format!("It can be done in {par}."))
         });
         el(tag)
             .id("tally")
-            .child(el("b").text(made.to_string()))
+            .child(el("b").text(moves.to_string()))
             .child(el("span").text(unit))
-            .child_some(enough)
+            .child_some(par_note)
     }
 }

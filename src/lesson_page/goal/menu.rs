@@ -34,7 +34,7 @@ impl GoalView<'_> {
         if items.is_empty() {
             let why = match self.active.board().max_moves {
                 _ if self.active.board().verdict.is_some() => "This attempt is over.",
-                Some(most) if self.active.board().moves >= most => {
+                Some(max_moves) if self.active.board().moves >= max_moves => {
                     "You have no moves left. Undo takes one back."
                 }
                 _ => "There is nothing to do here at the moment.",
@@ -43,7 +43,7 @@ impl GoalView<'_> {
         }
         // The style sheet places the menu beneath its subject, where it hides the least of the
         // cluster.
-        let place = format!(
+        let style = format!(
             "--x:{:.0}px;--y:{:.0}px;--items:{}",
             anchor.center().x,
             anchor.bottom(),
@@ -55,7 +55,7 @@ impl GoalView<'_> {
         };
         Some(
             popover::menu(subject.title(cluster))
-                .set("style", place)
+                .set("style", style)
                 .children(items.into_iter().enumerate().map(item)),
         )
     }
@@ -89,7 +89,8 @@ impl GoalView<'_> {
         })
     }
 
-    /// The moves on nodes and messages in words: for a screen reader, a room, or a crowded stage.
+    /// The moves on nodes and messages as a list of buttons, for a screen reader, a projector or a
+    /// crowded stage.
     pub fn list(&self, cluster: &Topology, on_move: &Callback<String>) -> El {
         let mut subjects: Vec<&Subject> = Vec::new();
         for offer in &self.active.board().offers {

@@ -1,4 +1,4 @@
-//! A goal's heading and words, and how its parts make up the page.
+//! The layout of a goal's page, with its heading, task and verdict.
 
 use faultline_exports::html::{self, unbroken};
 use faultline_goals::{Kind, Mark, Verdict};
@@ -77,7 +77,7 @@ impl GoalView<'_> {
         let goal = self.active.goal();
         let board = self.active.board();
         let is_count_useful = match board.max_moves {
-            Some(most) => most > 1,
+            Some(max_moves) => max_moves > 1,
             None => goal.par() > 1 && board.moves > 0,
         };
         match goal.kind() {
@@ -85,7 +85,7 @@ impl GoalView<'_> {
             Kind::Decide => {
                 let signs = board.checklist.iter().map(|line| sign(line.mark));
                 let row = el("span").class("signs").set("aria-hidden", "true");
-                let pass_mark = board.caption.clone().map(|words| el("span").text(words));
+                let pass_mark = board.caption.clone().map(|text| el("span").text(text));
                 let score = el("span").class("decisions").child_some(pass_mark);
                 Some(score.child(row.children(signs)))
             }
@@ -127,11 +127,11 @@ impl GoalView<'_> {
             Some((heading, outcome)) => Some(verdict(heading, outcome, active.was_only_watched())),
             None => active
                 .demonstration(state)
-                .map(|words| el("p").id("showing").set("aria-live", "polite").text(words)),
+                .map(|text| el("p").id("showing").set("aria-live", "polite").text(text)),
         };
         // A phone shows one instruction at a time, so this takes the place of the task.
         let way_out = active.way_out(state).filter(|_| page.fills_phone());
-        let way_out = way_out.map(|words| el("p").id("way-out").text(words));
+        let way_out = way_out.map(|text| el("p").id("way-out").text(text));
         // Offer the longer text only after a win, because it may give the solution away.
         let has_why = is_won && !active.goal().is_challenge() && !step.why.is_empty();
         let link = (is_won && active.was_link_copied() == Some(false)).then(|| {
@@ -144,7 +144,7 @@ impl GoalView<'_> {
         el("div")
             .class("told")
             .child(task.child_some(saved_solution))
-            .child_some(outcome.map(|words| words.child_some(has_why.then(|| page.why(step)))))
+            .child_some(outcome.map(|text| text.child_some(has_why.then(|| page.why(step)))))
             .child_some(way_out)
             .child_some(link)
             .child_some(page.refusal())

@@ -18,7 +18,7 @@ use crate::workspace::intent::Intent;
 use crate::workspace::keys::Press;
 use crate::workspace::panel::Panel;
 
-const FIXED: &str = "A recording holds only what the nodes did, so it cannot show how they would \
+const RECORDING_IS_FIXED: &str = "A recording holds only what the nodes did, so it cannot show how they would \
     react to a change. Drop the program\u{2019}s .wasm module here to inject faults.";
 
 pub struct TestActivity {
@@ -71,7 +71,7 @@ impl Activity for TestActivity {
             _ if is_for_lessons(&message) => {}
             _ if changes_run(&message) && !self.has_module() => {
                 page.close_popover();
-                page.report(Err(FIXED.to_owned()));
+                page.report(Err(RECORDING_IS_FIXED.to_owned()));
             }
             _ => return Some(message),
         }
@@ -80,13 +80,13 @@ impl Activity for TestActivity {
 
     fn sync(&mut self, page: &mut LessonState) {
         let session = page.session();
-        let wanted = session.needs_recording().then(|| Run {
+        let needed_run = session.needs_recording().then(|| Run {
             at: 0,
             ..session.edits()
         });
-        if wanted.as_ref() != self.rerun.as_ref().map(|rerun| &rerun.run) {
+        if needed_run.as_ref() != self.rerun.as_ref().map(|rerun| &rerun.run) {
             self.bridge.stop();
-            self.rerun = wanted.map(|run| self.start(run));
+            self.rerun = needed_run.map(|run| self.start(run));
         }
         if let Some(result) = self.rerun.as_ref().and_then(|rerun| rerun.result.take()) {
             self.rerun = None;

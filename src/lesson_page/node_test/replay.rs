@@ -12,7 +12,7 @@ use crate::app::dom;
 
 const SLICE_MS: f64 = 25.0;
 /// Turns or events to process between checks of the clock.
-const BITE: u64 = 64;
+const BATCH_SIZE: u64 = 64;
 const UNREADABLE: &str = "The run could not be read. Reload the page and try again.";
 
 pub struct Replay {
@@ -32,8 +32,8 @@ impl Replay {
                 postcard::take_from_bytes(rest).map_err(|_| UNREADABLE)?;
             tape.turns.insert(turn, answer);
             rest = after;
-            if tape.turns.len().is_multiple_of(BITE as usize) {
-                pause_if_due(&mut since).await;
+            if tape.turns.len().is_multiple_of(BATCH_SIZE as usize) {
+                yield_if_due(&mut since).await;
             }
         }
         Ok(Self { run, end, tape })
@@ -44,8 +44,8 @@ impl Replay {
         let moment = Time::from_nanos(self.run.at);
         let mut since = dom::clock_ms();
         self.play_in(session, moment)?;
-        while !session.settle(BITE).reached {
-            pause_if_due(&mut since).await;
+        while !session.settle(BATCH_SIZE).reached {
+            yield_if_due(&mut since).await;
         }
         Ok(())
     }
@@ -61,15 +61,15 @@ impl Replay {
             }],
         };
         // Rewind first, or `play` would seek back to the cursor in one blocking call.
-        session.seek(Time::ZERO, BITE);
+        session.seek(Time::ZERO, BATCH_SIZE);
         session.confine(Some((Time::ZERO, self.end)));
         session.play(recorded).map_err(|why| why.to_string())?;
-        session.seek(cursor.min(self.end), BITE);
+        session.seek(cursor.min(self.end), BATCH_SIZE);
         Ok(())
     }
 }
 
-async fn pause_if_due(since: &mut f64) {
+async fn yield_if_due(since: &mut f64) {
     if dom::clock_ms() - *since >= SLICE_MS {
         dom::yield_to_browser().await;
         *since = dom::clock_ms();

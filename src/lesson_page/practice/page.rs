@@ -36,14 +36,14 @@ pub struct Props {
 }
 
 pub struct Page {
-    shown: Option<Result<Shown, Trouble>>,
+    current_problem: Option<Result<CurrentProblem, DrawError>>,
     /// The fragment that is shown, or on its way.
     fragment: String,
     /// Counts the requests, so that a slow one cannot replace a later one.
     request: u32,
 }
 
-pub struct Shown {
+pub struct CurrentProblem {
     problem: Rc<Problem>,
     /// The topics of the mix; none if only the problem's own is being practised.
     mix: Option<Pool<'static>>,
@@ -54,7 +54,7 @@ pub struct Shown {
 
 /// Why there is no problem to show.
 #[derive(Debug, thiserror::Error)]
-pub enum Trouble {
+pub enum DrawError {
     #[error("a part of the page did not load")]
     Unloaded,
     #[error(transparent)]
@@ -69,7 +69,7 @@ pub enum Trouble {
     Problem(#[from] ProblemError),
 }
 
-impl From<Unloaded> for Trouble {
+impl From<Unloaded> for DrawError {
     fn from(_: Unloaded) -> Self {
         Self::Unloaded
     }
@@ -77,12 +77,12 @@ impl From<Unloaded> for Trouble {
 
 pub enum Msg {
     Draw(Next),
-    Drawn(u32, Result<Shown, Trouble>),
+    Drawn(u32, Result<CurrentProblem, DrawError>),
     Retry,
 }
 
 /// A request for a problem: by its address, or to follow another, perhaps within a mix.
-enum Wanted {
+enum Request {
     Address(String),
     After(Rc<Problem>, Next, bool),
 }
@@ -93,42 +93,45 @@ impl Component for Page {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut page = Self {
-            shown: None,
+            current_problem: None,
             fragment: ctx.props().fragment.clone(),
             request: 0,
         };
-        page.request(ctx, Wanted::Address(page.fragment.clone()));
+        page.request(ctx, Request::Address(page.fragment.clone()));
         page
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         if ctx.props().fragment != self.fragment {
             self.fragment.clone_from(&ctx.props().fragment);
-            self.request(ctx, Wanted::Address(self.fragment.clone()));
+            self.request(ctx, Request::Address(self.fragment.clone()));
         }
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        match (msg, &self.shown) {
-            (Msg::Draw(next), Some(Ok(shown))) => {
-                let current = Rc::clone(&shown.problem);
-                self.request(ctx, Wanted::After(current, next, shown.mix.is_some()));
+        match (msg, &self.current_problem) {
+            (Msg::Draw(next), Some(Ok(current_problem))) => {
+                let current = Rc::clone(&current_problem.problem);
+                self.request(
+                    ctx,
+                    Request::After(current, next, current_problem.mix.is_some()),
+                );
             }
             (Msg::Draw(_), _) => {}
-            (Msg::Retry, _) => self.request(ctx, Wanted::Address(self.fragment.clone())),
+            (Msg::Retry, _) => self.request(ctx, Request::Address(self.fragment.clone())),
             (Msg::Drawn(request, _), _) if request != self.request => {}
             (Msg::Drawn(_, drawn), _) => {
-                if let Ok(shown) = &drawn {
+                if let Ok(current_problem) = &drawn {
                     let route = Route::Problem {
-                        id: shown.problem.id.clone(),
-                        is_mixed: shown.mix.is_some(),
+                        id: current_problem.problem.id.clone(),
+                        is_mixed: current_problem.mix.is_some(),
                     };
                     // Replaced, so that Back leads out of the practice however long it has gone on.
                     dom::replace_fragment(&route.to_string());
                     self.fragment = dom::fragment();
                 }
-                self.shown = Some(drawn);
+                self.current_problem = Some(drawn);
                 return true;
             }
         }
@@ -137,14 +140,14 @@ impl Component for Page {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let site = ctx.props().site.clone();
-        match &self.shown {
+        match &self.current_problem {
             None => opening::loading(&site, TITLE),
-            Some(Ok(shown)) => {
-                let (lesson, guest) = (LessonEntry::placeholder(), shown.guest.clone());
+            Some(Ok(current_problem)) => {
+                let (lesson, guest) = (LessonEntry::placeholder(), current_problem.guest.clone());
                 let address = Address::lesson(&PRACTICE[2..]);
-                html! { <LessonPage key={shown.request} {site} {lesson} {address} {guest} /> }
+                html! { <LessonPage key={current_problem.request} {site} {lesson} {address} {guest} /> }
             }
-            Some(Err(Trouble::Unloaded)) => {
+            Some(Err(DrawError::Unloaded)) => {
                 opening::unloaded(&site, TITLE, ctx.link().callback(|_| Msg::Retry))
             }
             Some(Err(why)) => {
@@ -170,27 +173,30 @@ impl Component for Page {
 }
 
 impl Page {
-    fn request(&mut self, ctx: &Context<Self>, wanted: Wanted) {
+    fn request(&mut self, ctx: &Context<Self>, problem_request: Request) {
         self.request += 1;
         let (request, link, site) = (self.request, ctx.link().clone(), ctx.props().site.clone());
         spawn_local(async move {
-            let shown = draw(wanted, &site).await.and_then(|(topic, problem, mix)| {
-                let problem = Rc::new(problem);
-                let browser = Browser {
-                    address: problem.id.address(),
-                    on_draw: link.callback(Msg::Draw),
-                    on_notice: site.on_run_notice.clone(),
-                };
-                let pool = mix.clone().unwrap_or_else(|| Pool::of([topic]));
-                let guest = guest(topic, Rc::clone(&problem), pool, browser)?;
-                Ok(Shown {
-                    problem,
-                    mix,
-                    guest,
-                    request,
-                })
-            });
-            link.send_message(Msg::Drawn(request, shown));
+            let current_problem =
+                draw(problem_request, &site)
+                    .await
+                    .and_then(|(topic, problem, mix)| {
+                        let problem = Rc::new(problem);
+                        let browser = Browser {
+                            address: problem.id.address(),
+                            on_draw: link.callback(Msg::Draw),
+                            on_notice: site.on_run_notice.clone(),
+                        };
+                        let pool = mix.clone().unwrap_or_else(|| Pool::of([topic]));
+                        let guest = guest(topic, Rc::clone(&problem), pool, browser)?;
+                        Ok(CurrentProblem {
+                            problem,
+                            mix,
+                            guest,
+                            request,
+                        })
+                    });
+            link.send_message(Msg::Drawn(request, current_problem));
         });
     }
 }
@@ -205,29 +211,29 @@ async fn topics() -> Result<&'static [Topic], Unloaded> {
 
 /// The problem with its topic, and the mix if it is part of one.
 async fn draw(
-    wanted: Wanted,
+    problem_request: Request,
     site: &Site,
-) -> Result<(&'static Topic, Problem, Option<Pool<'static>>), Trouble> {
+) -> Result<(&'static Topic, Problem, Option<Pool<'static>>), DrawError> {
     let topics = topics().await?;
     let topic = |lesson: &str| {
         let found = topics.iter().find(|topic| topic.lesson == lesson);
-        found.ok_or(Trouble::Unknown)
+        found.ok_or(DrawError::Unknown)
     };
     let kind = |lesson: &str, id: &str| {
         let topic = topic(lesson)?;
-        Ok::<_, Trouble>((topic, topic.kind(id).ok_or(Trouble::Unknown)?))
+        Ok::<_, DrawError>((topic, topic.kind(id).ok_or(DrawError::Unknown)?))
     };
     let finished = choosing::mix(topics, &journey::of(&site.progress, site.chosen_path));
     // Ignore an empty mix, as when a learner who has finished nothing opens somebody else's link.
     let mix_if =
         |is_mixed: bool| Some(finished.clone()).filter(|mix| is_mixed && !mix.topics().is_empty());
-    let mut dice = Stream::derive(js_sys::Math::random().to_bits(), Purpose::Workload, 0);
-    let mut pick = |pool: &Pool<'static>| pool.pick(&Local, &mut dice).ok_or(Trouble::EmptyMix);
+    let mut random = Stream::derive(js_sys::Math::random().to_bits(), Purpose::Workload, 0);
+    let mut pick = |pool: &Pool<'static>| pool.pick(&Local, &mut random).ok_or(DrawError::EmptyMix);
 
     let mut seed = None;
-    let (chosen, mix, current) = match &wanted {
-        Wanted::Address(fragment) => match Route::parse(fragment)? {
-            Route::Topics => return Err(Trouble::Unknown),
+    let (chosen, mix, current) = match &problem_request {
+        Request::Address(fragment) => match Route::parse(fragment)? {
+            Route::Topics => return Err(DrawError::Unknown),
             Route::Topic(lesson) => (pick(&Pool::of([topic(&lesson)?]))?, None, None),
             Route::Mix => (pick(&finished)?, mix_if(true), None),
             Route::Problem { id, is_mixed } => {
@@ -235,14 +241,14 @@ async fn draw(
                 (kind(&id.lesson, &id.kind)?, mix_if(is_mixed), None)
             }
         },
-        Wanted::After(current, next, is_mixed) => {
-            let (own, mix) = (
+        Request::After(current, next, is_mixed) => {
+            let (same_kind, mix) = (
                 kind(&current.id.lesson, &current.id.kind)?,
                 mix_if(*is_mixed),
             );
             let chosen = match next {
-                Next::Similar => own,
-                Next::Any => pick(&mix.clone().unwrap_or_else(|| Pool::of([own.0])))?,
+                Next::Similar => same_kind,
+                Next::Any => pick(&mix.clone().unwrap_or_else(|| Pool::of([same_kind.0])))?,
             };
             (chosen, mix, Some(&**current))
         }
@@ -251,7 +257,7 @@ async fn draw(
     let system = content::load_system(&topic.system).await?;
     let problem = match seed {
         Some(seed) => topic.draw(kind, system, seed)?,
-        None => choosing::fresh(chosen, system, current, &Local, &mut dice)?,
+        None => choosing::fresh(chosen, system, current, &Local, &mut random)?,
     };
     Ok((topic, problem, mix))
 }
@@ -261,7 +267,7 @@ fn guest(
     problem: Rc<Problem>,
     pool: Pool<'static>,
     browser: Browser,
-) -> Result<Guest, Trouble> {
+) -> Result<Guest, DrawError> {
     let lesson = LessonRef::new(practice::lesson_of(&problem, &topic.title));
     let session = problem.session()?;
     let takes_typing = problem.unit.is_some() && browser.kept_answer().is_none();
@@ -320,8 +326,8 @@ impl Host for Browser {
     }
 
     fn kept_answer(&self) -> Option<String> {
-        let kept = tab_storage()?.get_item(ANSWER_KEY).ok()??;
-        let (address, value) = kept.split_once(' ')?;
+        let saved = tab_storage()?.get_item(ANSWER_KEY).ok()??;
+        let (address, value) = saved.split_once(' ')?;
         (address == self.address).then(|| value.to_owned())
     }
 

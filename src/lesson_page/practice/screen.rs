@@ -52,31 +52,31 @@ impl ProblemView<'_> {
         &self,
         class: &'static str,
         id: &'static str,
-        words: &'static str,
+        text: &'static str,
         press: Press,
     ) -> El {
-        button_of(class, words)
+        button_of(class, text)
             .id(id)
             .on_click(self.page.presses(press))
     }
 
     fn top(&self) -> El {
         let page = self.page;
-        let words = self.button("", "more-words", "In words", Press::Words);
+        let in_words = self.button("", "more-words", "In words", Press::Words);
         let is_describing = page.state.panels().open() == Some(Panel::Words);
-        let own = [
+        let menu_items = [
             self.button(
                 "",
                 "copy-problem",
                 "Copy this problem\u{2019}s link",
                 Press::Share,
             ),
-            words.state("aria-expanded", is_describing),
+            in_words.state("aria-expanded", is_describing),
             self.button("", "more-present", "Present", Press::Present),
             self.button("", "speaker", "Speaker view", Press::Speaker),
             self.button("", "more-help", "Help", Press::Help),
         ];
-        let own = menu::group("This problem", own.map(menu::closing));
+        let menu_items = menu::group("This problem", menu_items.map(menu::closing));
         el("header")
             .class("top practice-top")
             .child(home_link())
@@ -84,7 +84,7 @@ impl ProblemView<'_> {
             .child(self.topics())
             .child(standing(self.practice.solved()))
             .child(self.button("plain wide-only", "present", "Present", Press::Present))
-            .child(menu::more(page.site, [own, page.browser_group()]))
+            .child(menu::more(page.site, [menu_items, page.browser_group()]))
     }
 
     /// The name of what is being practised, which opens a menu of the other topics.
@@ -93,7 +93,7 @@ impl ProblemView<'_> {
             [only] => only.title.clone(),
             _ => "Mixed topics".to_owned(),
         };
-        let link = |address: String, words: String| el("a").set("href", address).text(words);
+        let link = |address: String, text: String| el("a").set("href", address).text(text);
         let topics = TOPICS.get().into_iter().flatten();
         let links = topics.map(|topic| {
             link(
@@ -138,7 +138,7 @@ impl ProblemView<'_> {
             .child_some(self.node_hint())
             .child_some(page.refusal())
             .child_some(feedback.as_ref().map(|feedback| self.working(feedback)))
-            .child_some(progress.map(|words| el("p").id("credit").text(words)))
+            .child_some(progress.map(|text| el("p").id("credit").text(text)))
             .child(self.actions(feedback.is_some()))
     }
 
@@ -212,6 +212,7 @@ impl ProblemView<'_> {
             .children(buttons)
     }
 
+    /// The worked solution, after any note on the learner's mistake.
     fn working(&self, feedback: &Feedback) -> El {
         let problem = self.practice.problem();
         let [before, highlight, after] = feedback.working.map(unbroken);
@@ -224,7 +225,7 @@ impl ProblemView<'_> {
             .child_some(
                 feedback
                     .mistake
-                    .map(|words| el("span").id("mistake").text(unbroken(words) + " ")),
+                    .map(|text| el("span").id("mistake").text(unbroken(text) + " ")),
             )
             .text(before)
             .child_some((!highlight.is_empty()).then(|| el("mark").text(highlight)))
@@ -235,7 +236,7 @@ impl ProblemView<'_> {
     fn actions(&self, has_verdict: bool) -> El {
         let Self { page, practice } = *self;
         let main = practice.main_button(page.state);
-        let main = main.map(|words| self.button("black", "go", words, Press::Onward));
+        let main = main.map(|text| self.button("black", "go", text, Press::Onward));
         let run = has_verdict.then(|| Address::of_run(practice.problem().run(), false).ok());
         let explore = run.flatten().map(|address| {
             el("a")

@@ -64,8 +64,9 @@ fn show(columns: Element, page: RecapPage, on_page: Callback<RecapPage>) -> Even
     })
 }
 
-/// Says which page this is, and leads to the next, or from the last back to the first.
-pub fn turner(page: RecapPage, on_page: &Callback<RecapPage>) -> Option<El> {
+/// A button that shows the page number and turns to the next page, or from the last back to the
+/// first.
+pub fn page_button(page: RecapPage, on_page: &Callback<RecapPage>) -> Option<El> {
     let count = page.last + 1;
     let next = RecapPage {
         index: (page.index + 1) % count,

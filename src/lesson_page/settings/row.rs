@@ -55,7 +55,7 @@ impl Row {
             .child(help.text(self.description()))
             .child_some(self.revision())
             .child_some(self.mid_run_change())
-            .child_some(self.caveat.map(|words| el("small").text(words)))
+            .child_some(self.caveat.map(|label| el("small").text(label)))
             .child_some(fault)
     }
 
@@ -73,7 +73,7 @@ impl Row {
         format!("{caveat} {}", self.setting.key.spec().help)
     }
 
-    /// The unit, and the way back to the original value.
+    /// The unit, and a button that restores the original value.
     fn remarks(&self) -> El {
         let spec = self.setting.key.spec();
         // A checkbox gets no button to restore it, since one click already does that.
@@ -107,7 +107,7 @@ impl Row {
 
     /// The change that is in force or, before the first one, the one to come.
     fn mid_run_change(&self) -> Option<El> {
-        let (words, at, value) = match (self.setting.since, self.setting.upcoming) {
+        let (label, at, value) = match (self.setting.since, self.setting.upcoming) {
             (Some(at), _) => ("Changed".to_owned(), at, self.setting.value),
             (None, Some((at, value))) => {
                 let text = value_label(self.setting.key.spec(), value);
@@ -117,19 +117,19 @@ impl Row {
         };
         let at = clock::seconds(at.as_nanos());
         let change = el("small")
-            .child(el("span").text(format!("{words} at {at}.")))
+            .child(el("span").text(format!("{label} at {at}.")))
             .child(self.replay_button("Apply from the start".to_owned(), value));
         Some(change)
     }
 
-    fn replay_button(&self, words: String, value: Value) -> El {
+    fn replay_button(&self, label: String, value: Value) -> El {
         let setting = self.setting;
         let field = self.id();
         let replay = self.workspace.on_intent.reform(move |event: MouseEvent| {
             keep_focus(&event, &field);
             setting.set_to(value)
         });
-        button_of("", words).on_click(replay)
+        button_of("", label).on_click(replay)
     }
 
     fn slider(&self) -> Option<Html> {

@@ -11,14 +11,14 @@ use crate::app::el::{El, el};
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The question on the screen, to be edited.
-    pub asked: Option<OwnQuestion>,
+    pub current: Option<OwnQuestion>,
     /// Called on closing, with the question unless the form was dismissed.
     pub on_close: Callback<Option<OwnQuestion>>,
 }
 
 #[component]
 pub fn QuestionForm(props: &Props) -> Html {
-    let draft = use_mut_ref(|| props.asked.clone().unwrap_or_default());
+    let draft = use_mut_ref(|| props.current.clone().unwrap_or_default());
     // Set the focus later, because the dialog opens in its own effect and would take the focus
     // back.
     use_effect_with((), |()| {
@@ -52,7 +52,7 @@ pub fn QuestionForm(props: &Props) -> Html {
             Some(draft.borrow().clone())
         }
     });
-    let (action, note) = match props.asked {
+    let (action, note) = match props.current {
         Some(_) => (
             "Update the question",
             "Changing the options starts a new vote.",
@@ -84,10 +84,10 @@ fn labelled(name: impl Into<AttrValue>, control: El) -> El {
     el("label").child(el("span").text(name)).child(control)
 }
 
-fn field(text: &str, most: usize, on_input: Callback<InputEvent>) -> El {
+fn field(text: &str, max_length: usize, on_input: Callback<InputEvent>) -> El {
     el("input")
         .class("field")
-        .set("maxlength", most.to_string())
+        .set("maxlength", max_length.to_string())
         .set("autocomplete", "off")
         .value(text.to_owned())
         .on_input(on_input)

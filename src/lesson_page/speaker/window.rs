@@ -29,17 +29,17 @@ const TITLE: &str = "Speaker view";
 const STOPWATCH_KEY: &str = "faultline.stopwatch";
 /// Interval between heartbeats to the lesson, which counts as gone once more than `UNANSWERED_MAX`
 /// are unanswered.
-const ASK_EVERY_MS: u32 = 500;
+const HEARTBEAT_MS: u32 = 500;
 const UNANSWERED_MAX: u32 = 10;
 
 /// The whole page.
-pub fn content(letters: bool) -> Html {
-    html! { <Speaker {letters} /> }
+pub fn content(has_letter_keys: bool) -> Html {
+    html! { <Speaker {has_letter_keys} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
-    letters: bool,
+    has_letter_keys: bool,
 }
 
 struct Speaker {
@@ -53,11 +53,11 @@ struct Speaker {
     shows_form: bool,
     _keys: [EventListener; 3],
     _cues: EventListener,
-    _ask: Interval,
+    _heartbeat: Interval,
 }
 
 enum Msg {
-    Ask,
+    Heartbeat,
     Cue(Box<Cue>),
     Press(Press),
     /// The form for a question of one's own has closed, with or without one.
@@ -66,7 +66,7 @@ enum Msg {
 }
 
 /// The window that has opened this one, while it is open.
-fn projected() -> Option<Window> {
+fn lesson_window() -> Option<Window> {
     let opener = dom::window()
         .opener()
         .ok()
@@ -85,13 +85,13 @@ impl Component for Speaker {
         // Digits always count raised hands here, because the first may arrive before the cue that
         // starts the vote.
         let mode = Mode {
-            has_letters: ctx.props().letters,
+            has_letters: ctx.props().has_letter_keys,
             has_vote: true,
             has_remote: true,
             has_steps: true,
         };
         let saved = tab_storage().and_then(|storage| storage.get_item(STOPWATCH_KEY).ok()?);
-        link.send_message(Msg::Ask);
+        link.send_message(Msg::Heartbeat);
         Self {
             cue: None,
             unanswered: 0,
@@ -104,14 +104,14 @@ impl Component for Speaker {
             shows_form: false,
             _keys: keys::listen(Rc::new(Cell::new(mode)), link.callback(Msg::Press)),
             _cues: listen(link.callback(|(_, cue)| Msg::Cue(cue))),
-            _ask: Interval::new(ASK_EVERY_MS, move || link.send_message(Msg::Ask)),
+            _heartbeat: Interval::new(HEARTBEAT_MS, move || link.send_message(Msg::Heartbeat)),
         }
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
-        let send_signal = |signal: Signal| projected().map(|to| send(&to, &signal)).is_some();
+        let send_signal = |signal: Signal| lesson_window().map(|to| send(&to, &signal)).is_some();
         match msg {
-            Msg::Ask => {
+            Msg::Heartbeat => {
                 self.unanswered += 1;
                 if !send_signal(Signal::Heartbeat) || self.unanswered > UNANSWERED_MAX {
                     self.cue = None;
@@ -157,7 +157,7 @@ impl Component for Speaker {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let main = el("main").id("main").set("tabindex", "-1");
         let Some(cue) = &self.cue else {
-            let words = match projected() {
+            let text = match lesson_window() {
                 Some(_) => "Waiting for a lesson in the other window.",
                 None => {
                     "This window is not connected to a lesson. Open one and choose Speaker view \
@@ -167,7 +167,7 @@ impl Component for Speaker {
             return main
                 .class("sorry")
                 .child(el("h1").text(TITLE))
-                .child(el("p").set("role", "status").text(words))
+                .child(el("p").set("role", "status").text(text))
                 .into();
         };
         let on_press = ctx.link().callback(Msg::Press);
@@ -177,13 +177,13 @@ impl Component for Speaker {
             html! { <Dialog id="help-dialog" title="Keyboard shortcuts" {content} {on_close} /> }
         });
         let form = self.shows_form.then(|| {
-            let asked = cue.vote.own.clone();
+            let current = cue.vote.own.clone();
             let on_close = ctx.link().callback(Msg::Question);
-            html! { <QuestionForm {asked} {on_close} /> }
+            html! { <QuestionForm {current} {on_close} /> }
         });
         main.class("speaker")
             .child(self.head(ctx, cue))
-            .child(shown(cue, &on_press))
+            .child(audience_view(cue, &on_press))
             .child(notes(cue, &on_press))
             .child(buttons(cue, &on_press))
             .child(vote::split::room(&cue.vote, &on_press))
@@ -214,7 +214,7 @@ impl Speaker {
     fn head(&self, ctx: &Context<Self>, cue: &Cue) -> El {
         let seconds = self.stopwatch.seconds(dom::now_ms());
         let date = js_sys::Date::new_0();
-        let spent = el("b")
+        let elapsed = el("b")
             .id("clock")
             .set("role", "timer")
             .text(clock::short(seconds * 1_000_000_000));
@@ -227,7 +227,7 @@ impl Speaker {
                 .class("space")
                 .id("place")
                 .text(cue.place.clone()),
-            spent,
+            elapsed,
             el("span").text(format!(
                 "of {} min. Time now: {hours:02}:{minutes:02}",
                 cue.minutes
@@ -243,7 +243,7 @@ fn column(name: &'static str) -> El {
 }
 
 /// The content that the audience sees.
-fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
+fn audience_view(cue: &Cue, on_press: &Callback<Press>) -> El {
     let hint = match &cue.vote.split {
         Some(split) if split.typed.is_some() => {
             "Type each total, or press 1 to add a vote for A, 2 for B, and so on. Shift removes one."
@@ -286,7 +286,7 @@ fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
         .child_some(
             cue.status
                 .clone()
-                .map(|words| el("p").child(el("b").text(words))),
+                .map(|text| el("p").child(el("b").text(text))),
         )
         .child_some((!cue.is_ending).then(|| nodes(cue, on_press)))
         .child(el("p").class("muted").text(hint))
@@ -345,25 +345,25 @@ fn notes(cue: &Cue, on_press: &Callback<Press>) -> El {
 }
 
 fn buttons(cue: &Cue, on_press: &Callback<Press>) -> El {
-    let button = |class, words: &str, press| {
-        button_of(class, words.to_owned()).on_click(on_press.reform(move |_| press))
+    let button = |class, text: &str, press| {
+        button_of(class, text.to_owned()).on_click(on_press.reform(move |_| press))
     };
     let tabs = [
         ("Diagram (G)", Tab::Messages),
         ("Charts (V)", Tab::Charts),
         ("Metrics (M)", Tab::Figures),
     ];
-    let tabs = tabs.map(|(words, tab)| {
+    let tabs = tabs.map(|(text, tab)| {
         let panel = Panel::Inspect(tab);
-        button("btn", words, Press::Panel(panel)).state("aria-pressed", cue.panel == Some(panel))
+        button("btn", text, Press::Panel(panel)).state("aria-pressed", cue.panel == Some(panel))
     });
     let run = [
         button("btn", "Play/pause (K)", Press::Play),
         button("btn", "View (U)", Press::View),
     ];
     // The main button stays in place, disabled, so that an extra click cannot hit another control.
-    let onward = match &cue.onward {
-        Some((words, press)) => button("black", words, *press),
+    let main_button = match &cue.onward {
+        Some((text, press)) => button("black", text, *press),
         None => button_of("black", "No more steps").flag("disabled", true),
     };
     let offer = cue.offer.as_ref();
@@ -377,8 +377,8 @@ fn buttons(cue: &Cue, on_press: &Callback<Press>) -> El {
     el("footer")
         .class("row")
         .child(button("btn", "Back", Press::Backward).id("back"))
-        .child(onward.id("go"))
-        .child_some(offer.map(|(words, press)| button("btn", words, *press).id("offer")))
+        .child(main_button.id("go"))
+        .child_some(offer.map(|(text, press)| button("btn", text, *press).id("offer")))
         .child_some(afterwards.is_some().then_some(skip))
         .child(
             el("span")

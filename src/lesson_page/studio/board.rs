@@ -99,12 +99,12 @@ impl StudioView<'_> {
             return None;
         }
         let buttons = board.zooms(design)?.map(|(zoom, is_possible)| {
-            let (id, face, name) = match zoom {
+            let (id, label, name) = match zoom {
                 Zoom::Out => ("zoom-out", "\u{2212}", "Zoom out"),
                 Zoom::In => ("zoom-in", "+", "Zoom in"),
                 Zoom::Fit => ("zoom-fit", "Fit", "Fit the whole design"),
             };
-            button_of("", face)
+            button_of("", label)
                 .id(id)
                 .set("title", name)
                 .set("aria-label", name)
@@ -150,9 +150,9 @@ impl StudioView<'_> {
     fn button(&self, item: Item, layout: &Layout, size: Size) -> Option<El> {
         let studio = self.studio;
         let design = self.studio.design();
-        let across = 100.0 / size.width;
-        let down = 100.0 / size.height;
-        let place = |x: f32, y: f32| format!("left:{:.2}%;top:{:.2}%", x * across, y * down);
+        let x_scale = 100.0 / size.width;
+        let y_scale = 100.0 / size.height;
+        let place = |x: f32, y: f32| format!("left:{:.2}%;top:{:.2}%", x * x_scale, y * y_scale);
         let button = match item {
             Item::Site => return None,
             Item::Part(index) => {
@@ -161,8 +161,8 @@ impl StudioView<'_> {
                 let style = format!(
                     "{};width:{:.2}%;height:{:.2}%",
                     place(rect.x, rect.y),
-                    rect.width * across,
-                    rect.height * down
+                    rect.width * x_scale,
+                    rect.height * y_scale
                 );
                 // Unless this item accepts the drop, a part dragged from the palette may just be
                 // passing over it.
@@ -229,14 +229,14 @@ impl StudioView<'_> {
         Some(button)
     }
 
-    /// While designs are compared: which of them is shown and edited.
+    /// While designs are compared, the switch that chooses which of them is shown and edited.
     fn pane_switch(&self) -> Option<El> {
         let session = self.page.state.session();
-        let shown = self.studio.pane();
+        let edited_pane = self.studio.pane();
         self.studio.other_pane(session)?;
         let choice = |pane| {
             button_of("", panes::title(session, pane).to_string())
-                .state("aria-pressed", pane == shown)
+                .state("aria-pressed", pane == edited_pane)
                 .on_click(
                     self.sender
                         .with(move |_| Message::ChooseView(ViewChoice::Follow(pane))),
@@ -258,7 +258,7 @@ impl StudioView<'_> {
                 .child(
                     button_of("why", "Keep this one")
                         .id("keep")
-                        .on_click(self.page.presses(Press::Keep(shown))),
+                        .on_click(self.page.presses(Press::Keep(edited_pane))),
                 ),
         )
     }
@@ -308,7 +308,7 @@ struct Props {
     on_size: Callback<Size>,
 }
 
-/// Fills its parent unseen, and reports its size in the picture's units.
+/// An invisible element that fills its parent, and reports its size in the picture's units.
 #[component]
 fn Ruler(props: &Props) -> Html {
     let node = use_node_ref();

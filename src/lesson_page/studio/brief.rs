@@ -1,4 +1,5 @@
-//! A design brief: the studio's board and inspector, with the promises and the test around them.
+//! A design brief's page: the studio's board and inspector, with the brief's requirements and its
+//! test around them.
 
 mod card;
 mod sentence;
@@ -27,13 +28,13 @@ use crate::workspace::keys::Press;
 use crate::workspace::panel::Panel;
 
 pub async fn load(slug: String) -> Result<LoadedActivity, Unloaded> {
-    let (goals, shared, own) = join3(
+    let (goals, shared, brief_style) = join3(
         goal::load::fetch(Some(&slug)),
         super::load_styles(),
         load_style("studio/brief.css"),
     )
     .await;
-    shared.and(own)?;
+    shared.and(brief_style)?;
     Ok(LoadedActivity {
         activity: Box::new(LessonBriefs::new(goals?, Rc::new(Local))),
         draw,
@@ -160,8 +161,8 @@ impl BriefView<'_> {
             }))
     }
 
-    fn goal_button(&self, id: &'static str, words: &'static str, message: GoalMessage) -> El {
-        button_of("", words)
+    fn goal_button(&self, id: &'static str, label: &'static str, message: GoalMessage) -> El {
+        button_of("", label)
             .id(id)
             .on_click(self.editor.sender.with(move |_| Message::Goal(message)))
     }

@@ -19,6 +19,7 @@ use crate::workspace::download;
 use crate::workspace::intent::Intent;
 
 thread_local! {
+    /// A cache of the parsed examples.
     static EXAMPLE_DESIGNS: Vec<Design> = EXAMPLES.iter().map(Example::design).collect();
 }
 
@@ -91,12 +92,12 @@ impl StudioView<'_> {
 
     fn entry(&self, entry: &Entry) -> El {
         let saved = &entry.saved;
-        let dated = |words: &str| match saved.saved_ms {
-            0 => words.to_owned(),
+        let dated = |text: &str| match saved.saved_ms {
+            0 => text.to_owned(),
             ms => {
                 let date =
                     Date::new(&(ms as f64).into()).to_locale_string("default", &JsValue::UNDEFINED);
-                format!("{words} \u{b7} {}", String::from(date))
+                format!("{text} \u{b7} {}", String::from(date))
             }
         };
         let open = if saved.is_draft() {
@@ -148,14 +149,14 @@ impl StudioView<'_> {
     pub fn download_button(&self, class: &'static str) -> El {
         let design = self.studio.design().clone();
         let sender = self.sender.clone();
-        let own_text = self
+        let typed_text = self
             .studio
             .editor()
             .applied_text(&design)
             .map(str::to_owned);
         button_of(class, "Download").on_click(Callback::from(move |_| {
             let mut file = download::File::new();
-            *file.text() = own_text.clone().unwrap_or_else(|| design.to_toml());
+            *file.text() = typed_text.clone().unwrap_or_else(|| design.to_toml());
             if !file.save(&file_name(&design.title), "application/toml") {
                 sender.send(Intent::Refuse(
                     "Your browser blocked the download.".to_owned(),

@@ -42,6 +42,6 @@ impl StudioView<'_> {
     }
 }
 
-fn figure((words, is_bad): (String, bool)) -> El {
-    el("td").child(el(if is_bad { "strong" } else { "span" }).text(words))
+fn figure((text, is_bad): (String, bool)) -> El {
+    el("td").child(el(if is_bad { "strong" } else { "span" }).text(text))
 }

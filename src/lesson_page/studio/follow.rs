@@ -164,8 +164,8 @@ fn waterfall(waterfall: &Waterfall, now: Time, send: &Callback<FollowIntent>) ->
             duration(span)
         ))
     });
-    let whole = waterfall.end().since(waterfall.began).as_nanos().max(1) as f64;
-    let share = |time: Time| time.since(waterfall.began).as_nanos() as f64 / whole;
+    let total_ns = waterfall.end().since(waterfall.began).as_nanos().max(1) as f64;
+    let share = |time: Time| time.since(waterfall.began).as_nanos() as f64 / total_ns;
     let item = |segment: &Segment| {
         let hint = match &segment.message {
             Some(id) => format!("Message {id}, sent at {}", moment(segment.from)),
@@ -197,11 +197,11 @@ fn waterfall(waterfall: &Waterfall, now: Time, send: &Callback<FollowIntent>) ->
             )
     };
     let segments = &waterfall.segments;
-    let shown = segments
+    let visible = segments
         .iter()
         .enumerate()
         .filter(|(index, segment)| *index < ROWS_MAX || segment.depth == 0);
-    let rows: Vec<El> = shown.map(|(_, segment)| item(segment)).collect();
+    let rows: Vec<El> = visible.map(|(_, segment)| item(segment)).collect();
     let mut note = "Choose a step to see that moment.".to_owned();
     let has_asides = segments.iter().any(|segment| segment.depth > 0);
     if has_asides {

@@ -92,10 +92,10 @@ impl Props {
 
     fn all_settings(&self, body: El, part: Option<usize>) -> El {
         let settings = self.design.settings(self.item);
-        let rows = |wanted: fn(&Setting) -> bool| -> Vec<El> {
+        let rows = |predicate: fn(&Setting) -> bool| -> Vec<El> {
             settings
                 .iter()
-                .filter(|setting| wanted(setting))
+                .filter(|setting| predicate(setting))
                 .filter_map(|setting| self.setting(setting))
                 .collect()
         };
@@ -126,13 +126,13 @@ impl Props {
         };
         let folds = el("div")
             .class("setting-folds")
-            .child_some(fold("calls", "Calls", calls))
-            .child_some(fold(
+            .child_some(collapsible("calls", "Calls", calls))
+            .child_some(collapsible(
                 "autoscaling",
                 "Autoscaling",
                 rows(Setting::is_about_autoscaling),
             ))
-            .child_some(fold("more-settings", "More settings", more));
+            .child_some(collapsible("more-settings", "More settings", more));
         body.child_some(above)
             .child(el("div").children(main))
             .child_some(self.advice())
@@ -154,7 +154,7 @@ impl Props {
         let demand = self
             .rules
             .demand()
-            .map(|words| el("p").id("demand").text(unbroken(words)));
+            .map(|text| el("p").id("demand").text(unbroken(text)));
         let facts = (!fixed.is_empty()).then(|| {
             el("details")
                 .id("fixed-settings")
@@ -285,8 +285,8 @@ impl Props {
     }
 }
 
-/// Settings that stay out of sight until they are asked for.
-fn fold(id: &'static str, name: &'static str, rows: Vec<El>) -> Option<El> {
+/// A collapsed group of settings, unless it would be empty.
+fn collapsible(id: &'static str, name: &'static str, rows: Vec<El>) -> Option<El> {
     (!rows.is_empty()).then(|| {
         let reveal = Callback::from(|_| dom::show_soon(".setting-folds > [open]"));
         el("details")

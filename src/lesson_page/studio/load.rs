@@ -1,4 +1,4 @@
-//! Connecting the studio to the device.
+//! Creates the studio's activity, and connects it to the browser's storage.
 
 use std::rc::Rc;
 

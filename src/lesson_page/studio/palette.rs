@@ -13,7 +13,7 @@ use crate::app::dom;
 use crate::app::el::{button_of, el};
 
 /// A pointer must move at least this many pixels before a press becomes a drag.
-const DRAG_FROM: i32 = 8;
+const DRAG_THRESHOLD_PX: i32 = 8;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -27,10 +27,10 @@ pub struct Props {
 
 #[derive(Default)]
 pub struct Palette {
-    held: Option<Held>,
+    drag: Option<Drag>,
 }
 
-struct Held {
+struct Drag {
     kind: Kind,
     pointer: i32,
     from: (i32, i32),
@@ -41,7 +41,7 @@ struct Held {
 
 pub enum Msg {
     Grab(Kind, PointerEvent),
-    /// Something has happened in the window while a part is held.
+    /// A pointer or key event on the window while a part is held.
     Window(Event),
 }
 
@@ -62,7 +62,7 @@ impl Component for Palette {
                         link.send_message(Msg::Window(event.clone()))
                     })
                 };
-                self.held = Some(Held {
+                self.drag = Some(Drag {
                     kind,
                     pointer: event.pointer_id(),
                     from: (event.client_x(), event.client_y()),
@@ -73,10 +73,10 @@ impl Component for Palette {
             }
             Msg::Grab(..) => {}
             Msg::Window(event) => {
-                self.held = self
-                    .held
+                self.drag = self
+                    .drag
                     .take()
-                    .and_then(|held| held.after(&event, &ctx.props().sender))
+                    .and_then(|drag| drag.after(&event, &ctx.props().sender))
             }
         }
         true
@@ -115,14 +115,14 @@ impl Component for Palette {
                         .sends(StudioMessage::Select(Some(Item::Site))),
                 )
         });
-        let ghost = self.held.as_ref().and_then(|held| {
-            let (x, y) = held.to?;
+        let ghost = self.drag.as_ref().and_then(|drag| {
+            let (x, y) = drag.to?;
             Some(
                 el("div")
                     .class("btn ghost")
                     .set("aria-hidden", "true")
                     .set("style", format!("left:{x}px;top:{y}px"))
-                    .text(held.kind.label()),
+                    .text(drag.kind.label()),
             )
         });
         el("div")
@@ -137,7 +137,7 @@ impl Component for Palette {
     }
 }
 
-impl Held {
+impl Drag {
     /// The drag's state after an event; `None` once the part is released. Any key cancels a drag.
     fn after(mut self, event: &Event, sender: &Sender) -> Option<Self> {
         match (event.type_().as_str(), event.dyn_ref::<PointerEvent>()) {
@@ -145,7 +145,7 @@ impl Held {
             ("pointermove", Some(event)) => {
                 let (x, y) = (event.client_x(), event.client_y());
                 if self.to.is_some()
-                    || (x - self.from.0).abs().max((y - self.from.1).abs()) >= DRAG_FROM
+                    || (x - self.from.0).abs().max((y - self.from.1).abs()) >= DRAG_THRESHOLD_PX
                 {
                     self.to = Some((x, y));
                     sender.send(StudioMessage::Drag(self.kind, point_of(event)));

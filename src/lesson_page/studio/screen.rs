@@ -63,13 +63,13 @@ impl StudioView<'_> {
     }
 
     pub fn remark(&self) -> Option<El> {
-        let words = self.studio.remark()?.to_owned();
+        let text = self.studio.remark()?.to_owned();
         Some(
             el("p")
                 .class("feedback")
                 .id("remark")
                 .set("role", "status")
-                .text(words),
+                .text(text),
         )
     }
 
@@ -84,7 +84,7 @@ impl StudioView<'_> {
             };
             let extent = test
                 .extent()
-                .map(|words| el("span").id("test-extent").text(format!(" {words}")));
+                .map(|text| el("span").id("test-extent").text(format!(" {text}")));
             let drills = (!test.drills().is_empty()).then(|| {
                 self.opens("why", "See the drills", StudioDialog::Drills)
                     .id("test-drills")
@@ -104,7 +104,7 @@ impl StudioView<'_> {
                 .text("This design is not saved, because the browser\u{2019}s storage is full or disabled.")
                 .child(self.download_button("why"))
         });
-        let words = el("div")
+        let text = el("div")
             .class("studio-words")
             .set("tabindex", "0")
             .child_some(self.page.refusal().filter(|_| studio.dialog().is_none()))
@@ -116,7 +116,7 @@ impl StudioView<'_> {
         el("section")
             .class("studio-sentence")
             .set("aria-label", "What is happening")
-            .child(words)
+            .child(text)
             .child_some(
                 self.continue_button("btn resume")
                     .filter(|_| self.is_untouched()),

@@ -34,7 +34,7 @@ impl Component for Search {
             property: String::new(),
             faults: None,
         });
-        let mut wire = Wire::without_python(move |heard: Self::Message| link.send_message(heard));
+        let mut wire = Wire::without_python(move |event: Self::Message| link.send_message(event));
         match &mut wire {
             Some(wire) => {
                 wire.send(&request);
@@ -46,8 +46,8 @@ impl Component for Search {
         Self { wire, request }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, heard: Self::Message) -> bool {
-        let progress = match heard {
+    fn update(&mut self, ctx: &Context<Self>, event: Self::Message) -> bool {
+        let progress = match event {
             Heard::Loading(_) | Heard::Done(_) => return false,
             Heard::EngineReply(_, progress) => progress,
             Heard::Failed(_) => Err(

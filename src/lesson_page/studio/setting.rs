@@ -83,11 +83,11 @@ pub fn help(setting: &Setting) -> El {
         _ => &[],
     };
     let choices = options.iter().filter_map(|&(name, label)| {
-        let words = format!(" {}", choice_help(name)?);
+        let text = format!(" {}", choice_help(name)?);
         Some(
             el("p")
                 .child(el("b").text(label))
-                .child(el("span").text(words)),
+                .child(el("span").text(text)),
         )
     });
     el("details")

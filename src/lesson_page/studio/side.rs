@@ -22,7 +22,7 @@ impl StudioView<'_> {
             .child(self.detail().unwrap_or_else(|| self.introduction().into()))
     }
 
-    /// Whatever is followed or selected.
+    /// The panel of the request that is followed, or else the inspector of the selected item.
     pub fn detail(&self) -> Option<Html> {
         let Some(following) = self.studio.following() else {
             return self.studio.selected().map(|item| self.inspector(item));
@@ -39,8 +39,8 @@ impl StudioView<'_> {
         )
     }
 
-    /// The way to the first design brief that the reader has not finished, if the course has any.
-    pub fn brief_link(&self, words: &'static str) -> Option<El> {
+    /// A link to the first design brief that the reader has not finished, if the course has any.
+    pub fn brief_link(&self, text: &'static str) -> Option<El> {
         let is_done = |lesson: &&Lesson| {
             self.page.site.progress.of(&lesson.slug).done.len() + 1 >= lesson.steps.len()
         };
@@ -52,7 +52,7 @@ impl StudioView<'_> {
             el("a")
                 .set("href", Address::lesson(&lesson.slug).to_string())
                 .on_click(self.sender.sends(StudioMessage::Leave))
-                .text(words),
+                .text(text),
         )
     }
 
@@ -73,7 +73,7 @@ impl StudioView<'_> {
             )),
             _ => self.studio.baseline_description(),
         };
-        let [reference, own] = names.map(|name| {
+        let [reference, current] = names.map(|name| {
             el("th")
                 .set("scope", "col")
                 .child(el("span").class_if("", !has_reference, "said").text(name))
@@ -85,7 +85,7 @@ impl StudioView<'_> {
                     .child(el("h2").id("results-title").text("Results so far")),
             )
             .child_some(has_reference.then_some(reference))
-            .child(own);
+            .child(current);
         let footnote = rows.iter().any(|row| row.has_footnote).then(|| {
             let cell = el("td").set("colspan", "3").text(FOOTNOTE);
             el("tfoot").child(el("tr").child(cell))
@@ -95,7 +95,7 @@ impl StudioView<'_> {
             .set("aria-labelledby", "results-title")
             .flag("data-crowded", is_crowded(rows))
             .set_some("aria-busy", session.is_catching_up().then_some("true"))
-            .child_some(caption.map(|words| el("caption").text(words)))
+            .child_some(caption.map(|text| el("caption").text(text)))
             .child(el("thead").child(head))
             .child(el("tbody").children(rows.iter().map(|row| self.result(row))))
             .child_some(footnote)

@@ -73,8 +73,8 @@ impl StudioView<'_> {
                 .child(el("span").text(capitalised(&error.to_string())))
                 .child_some(show)
         });
-        let keeping = match editor.warning() {
-            Some(words) => Some(el("p").class("fault").set("role", "alert").text(words)),
+        let storage_note = match editor.warning() {
+            Some(text) => Some(el("p").class("fault").set("role", "alert").text(text)),
             None => editor.is_listed().then(|| {
                 el("p")
                     .class("muted")
@@ -94,7 +94,7 @@ impl StudioView<'_> {
             .child(el("p").class("muted").text(about))
             .child(field)
             .child_some(error)
-            .child_some(keeping)
+            .child_some(storage_note)
             .child(el("div").class("row").child(apply).child_some(discard))
     }
 }

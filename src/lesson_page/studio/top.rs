@@ -59,23 +59,23 @@ impl StudioView<'_> {
             .child(self.more())
     }
 
-    pub fn opens(&self, class: &'static str, words: &'static str, dialog: StudioDialog) -> El {
-        button_of(class, words).on_click(self.sender.sends(StudioMessage::ShowDialog(Some(dialog))))
+    pub fn opens(&self, class: &'static str, label: &'static str, dialog: StudioDialog) -> El {
+        button_of(class, label).on_click(self.sender.sends(StudioMessage::ShowDialog(Some(dialog))))
     }
 
-    pub fn press(&self, id: &'static str, words: &'static str, press: Press) -> El {
-        button_of("", words)
+    pub fn press(&self, id: &'static str, label: &'static str, press: Press) -> El {
+        button_of("", label)
             .id(id)
             .on_click(self.page.presses(press))
     }
 
     /// An item of the menu that opens a panel.
-    pub fn panel_item(&self, id: &'static str, words: &'static str, panel: Panel) -> El {
-        menu::closing(self.press(id, words, Press::Panel(panel)))
+    pub fn panel_item(&self, id: &'static str, label: &'static str, panel: Panel) -> El {
+        menu::closing(self.press(id, label, Press::Panel(panel)))
     }
 
     fn more(&self) -> El {
-        let panel = |id, words, panel| self.panel_item(id, words, panel);
+        let panel = |id, label, panel| self.panel_item(id, label, panel);
         let narrow = [
             self.press("more-redo", "Redo", Press::Redo),
             self.press("more-compare", "Compare with a copy", Press::Compare),

@@ -20,7 +20,7 @@ pub fn UndoKeys(props: &Props) -> Html {
         let options = EventListenerOptions::enable_prevent_default();
         let listener =
             EventListener::new_with_options(&dom::document(), "keydown", options, move |event| {
-                if let Some(press) = event.dyn_ref().and_then(meaning) {
+                if let Some(press) = event.dyn_ref().and_then(press_for_key) {
                     event.prevent_default();
                     sender.send(press);
                 }
@@ -30,7 +30,7 @@ pub fn UndoKeys(props: &Props) -> Html {
     Html::default()
 }
 
-fn meaning(event: &KeyboardEvent) -> Option<Press> {
+fn press_for_key(event: &KeyboardEvent) -> Option<Press> {
     let press = match event.key().as_str() {
         _ if event.alt_key() || !(event.ctrl_key() || event.meta_key()) => return None,
         "z" | "Z" if event.shift_key() => Press::Redo,

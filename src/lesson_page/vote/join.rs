@@ -10,8 +10,8 @@ use crate::app::el::{El, el};
 use crate::workspace::keys::Press;
 
 /// The room's code in a corner, for latecomers, with any notice about votes that came too late.
-pub fn corner(room: &Room, news: Option<String>, on_press: &Callback<Press>) -> Html {
-    let trouble = room.warning().map(str::to_owned).or(news);
+pub fn corner(room: &Room, late_notice: Option<String>, on_press: &Callback<Press>) -> Html {
+    let notice = room.warning().map(str::to_owned).or(late_notice);
     el("button")
         .class("join-corner")
         .set("type", "button")
@@ -21,7 +21,7 @@ pub fn corner(room: &Room, news: Option<String>, on_press: &Callback<Press>) -> 
             el("span")
                 .child(el("span").text(room.address.clone()))
                 .child(code(room))
-                .child_some(trouble.map(warning)),
+                .child_some(notice.map(warning)),
         )
         .child(picture(room))
         .into()
@@ -29,14 +29,14 @@ pub fn corner(room: &Room, news: Option<String>, on_press: &Callback<Press>) -> 
 
 /// The notice shown instead of the room's code while another tab hosts the room.
 pub fn elsewhere(on_press: &Callback<Press>) -> Html {
-    let words = el("span")
+    let text = el("span")
         .child(warning("The room is in another tab"))
         .child(el("span").class("join-code").text("Move the room here (I)"));
     el("button")
         .class("join-corner")
         .set("type", "button")
         .on_click(on_press.reform(|_| Press::LiveRoom))
-        .child(words)
+        .child(text)
         .into()
 }
 
@@ -48,13 +48,13 @@ pub fn large(room: &Room, on_press: &Callback<Press>) -> Html {
         ("Scan the code, or go to", "device")
     };
     let present = format!("{} in the room", pluralise(room.present, device));
-    let words = el("div").children([
+    let text = el("div").children([
         el("p").text(how),
         el("b").text(room.address.clone()),
         el("p").text("and type"),
         code(room),
         el("p").id("joined").child(match room.warning() {
-            Some(words) => warning(words),
+            Some(text) => warning(text),
             None => el("span").text(present),
         }),
     ]);
@@ -62,13 +62,13 @@ pub fn large(room: &Room, on_press: &Callback<Press>) -> Html {
         el("div")
             .class("invitation")
             .child(picture(room))
-            .child(words),
+            .child(text),
     );
     let on_close = on_press.reform(|()| Press::JoinCode);
     html! { <Dialog id="invitation" title="Join the room" {content} {on_close} /> }
 }
 
-/// The code may end with the address of a broker.
+/// The room's code. A broker's address at its end is shown in small type.
 fn code(room: &Room) -> El {
     let (code, broker) = room
         .code

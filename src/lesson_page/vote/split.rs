@@ -11,27 +11,27 @@ use crate::workspace::keys::Press;
 pub fn view(split: &Split, on_press: &Callback<Press>) -> El {
     let all = split.votes.iter().chain(split.earlier.iter().flatten());
     let longest = all.copied().max().unwrap_or_default();
-    let option = |(index, words): (usize, &String)| {
+    let option = |(index, text): (usize, &String)| {
         let bar = |name, votes: &[u32]| bar(votes[index], longest, name, votes[index].to_string());
         let bars = el("div")
             .class("vote-bars")
             .child_some(split.earlier.as_ref().map(|votes| bar("First vote", votes)))
             .child(bar("Votes", &split.votes));
         let typed = split.typed.as_ref();
-        let field = typed.map(|totals| total_field(index, words, totals[index], on_press));
+        let field = typed.map(|totals| total_field(index, text, totals[index], on_press));
         let cast = split
             .tied
             .contains(&index)
             .then(|| casting_vote(index, on_press));
-        ballot(index, words, split.right.contains(&index))
+        ballot(index, text, split.right.contains(&index))
             .child(bars)
             .child_some(field.or(cast))
     };
-    let share = split.share_right.as_ref().map(|(share, words)| {
+    let share = split.share_right.as_ref().map(|(share, text)| {
         el("p")
             .id("share-right")
             .child(el("b").text(format!("{share}%")))
-            .child(el("span").text(format!(" {words}")))
+            .child(el("span").text(format!(" {text}")))
     });
     let advice = split.advice.as_ref().map(|(lead, reason)| {
         el("p")
@@ -40,11 +40,11 @@ pub fn view(split: &Split, on_press: &Callback<Press>) -> El {
             .child(el("span").text(format!(" {reason}")))
     });
     let hands = (split.hands > 0 && split.typed.is_none()).then(|| {
-        let words = format!(
+        let text = format!(
             "Includes {} without a phone.",
             pluralise(split.hands, "vote")
         );
-        el("p").class("muted").text(words)
+        el("p").class("muted").text(text)
     });
     let head = el("div")
         .class("vote-foot")
@@ -67,15 +67,15 @@ pub fn view(split: &Split, on_press: &Callback<Press>) -> El {
 
 /// The line beneath the speaker's buttons.
 pub fn room(cue: &VoteCue, on_press: &Callback<Press>) -> El {
-    let button = |id: &'static str, words: &'static str, press| {
-        button_of("btn", words)
+    let button = |id: &'static str, text: &'static str, press| {
+        button_of("btn", text)
             .id(id)
             .on_click(on_press.reform(move |_| press))
     };
     let state = el("span").class("space").id("room-state");
     let (state, invite) = match &cue.room {
-        Some((is_well, words)) => (
-            state.state("data-well", *is_well).text(words.clone()),
+        Some((is_healthy, text)) => (
+            state.state("data-well", *is_healthy).text(text.clone()),
             button("invite", "Show the code (I)", Press::JoinCode)
                 .state("aria-pressed", cue.shows_code),
         ),
@@ -95,13 +95,13 @@ pub fn room(cue: &VoteCue, on_press: &Callback<Press>) -> El {
         .as_ref()
         .filter(|split| split.can_switch)
         .map(|split| {
-            let words = match split.typed {
+            let text = match split.typed {
                 Some(_) => "Count the phones instead",
                 None => "Type totals instead",
             };
-            button("type-totals", words, Press::Vote)
+            button("type-totals", text, Press::Vote)
         });
-    let own = if cue.own.is_some() {
+    let question_label = if cue.own.is_some() {
         "Edit your question"
     } else {
         "Ask your own question"
@@ -114,6 +114,6 @@ pub fn room(cue: &VoteCue, on_press: &Callback<Press>) -> El {
             cue.has_results
                 .then(|| button("save-votes", "Download the votes", Press::SaveVotes)),
         )
-        .child(button("own-question", own, Press::OwnQuestion))
+        .child(button("own-question", question_label, Press::OwnQuestion))
         .child(invite)
 }

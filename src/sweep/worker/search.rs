@@ -9,7 +9,7 @@ use faultline_run::explore::ExploreRequest;
 use crate::content::Unloaded;
 use crate::lazy::lazy;
 
-/// Goes on with the search, and encodes what it has found.
+/// Runs the next batch of the search, and encodes the findings so far.
 type Answer = fn(ExploreRequest) -> Option<Vec<u8>>;
 
 lazy! { design_search:

@@ -13,13 +13,13 @@ use crate::lesson_page::goal::dials;
 use crate::lesson_page::goal::screen::GoalView;
 
 /// The most cards in a row.
-const ROW: usize = 5;
+const MAX_CARDS_PER_ROW: usize = 5;
 
 /// The cards in order, each with whether it has been ruled out.
 fn cards_on(board: &Board) -> Vec<(&Offer, bool)> {
     let mut cards: Vec<_> = board.offers.iter().map(|offer| (offer, false)).collect();
-    for (place, offer) in &board.ruled_out {
-        cards.insert(*place, (offer, true));
+    for (index, offer) in &board.ruled_out {
+        cards.insert(*index, (offer, true));
     }
     cards
 }
@@ -46,7 +46,7 @@ impl ConsoleView<'_> {
             .answer_feedback(self.console.step())
             .filter(|_| act.is_untouched());
         let scrolls = page.fills_phone().then_some("0");
-        let words = el("div")
+        let brief = el("div")
             .class("brief")
             .set_some("tabindex", scrolls)
             .child(slot(feedback))
@@ -62,7 +62,7 @@ impl ConsoleView<'_> {
             .class("duty")
             .id("task")
             .set("aria-label", "Your task")
-            .child(words)
+            .child(brief)
             .child(choices)
             .child(view.actions())
     }
@@ -86,7 +86,7 @@ impl ConsoleView<'_> {
     fn cards(&self, act: &ActiveGoal, on_move: &Callback<String>) -> El {
         let cards = cards_on(act.board());
         let board = act.board();
-        let shown = act.demonstrated_offer(self.page.state);
+        let demonstrated = act.demonstrated_offer(self.page.state);
         let card = |&(offer, is_ruled_out): &(&Offer, bool)| {
             let command = offer.command.clone();
             let on_move = on_move.clone();
@@ -97,7 +97,7 @@ impl ConsoleView<'_> {
                 }
             });
             el("button")
-                .class_if("option-card", shown == Some(offer), "shown")
+                .class_if("option-card", demonstrated == Some(offer), "shown")
                 .set("type", "button")
                 .set_some(
                     "id",
@@ -109,7 +109,7 @@ impl ConsoleView<'_> {
                 .child(el("b").text(unbroken(&offer.label)))
                 .child(el("span").text(unbroken(&offer.detail)))
         };
-        let rows = cards.len().div_ceil(ROW).max(1);
+        let rows = cards.len().div_ceil(MAX_CARDS_PER_ROW).max(1);
         el("div")
             .class("option-cards")
             .set("data-count", cards.len().to_string())

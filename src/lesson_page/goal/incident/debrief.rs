@@ -11,7 +11,7 @@ use crate::app::prose;
 
 impl ConsoleView<'_> {
     /// A named score beside the learner's best and the benchmarks.
-    pub fn scores(&self, own: Option<(&'static str, Score)>) -> El {
+    pub fn scores(&self, current: Option<(&'static str, Score)>) -> El {
         let row = |name: &'static str| el("tr").child(el("th").set("scope", "row").text(name));
         let scored = |name, score: Score| {
             row(name).children(score.figures().map(|figure| el("td").text(figure)))
@@ -21,7 +21,7 @@ impl ConsoleView<'_> {
         let best = self
             .console
             .best(self.page.state)
-            .filter(|best| own.is_none_or(|(_, score)| score != best.score));
+            .filter(|best| current.is_none_or(|(_, score)| score != best.score));
         let benchmarks =
             self.console
                 .benchmarks()
@@ -36,7 +36,7 @@ impl ConsoleView<'_> {
             .chain(Score::HEADINGS)
             .map(|name| el("th").set("scope", "col").text(name));
         let rows = el("tbody")
-            .child_some(own.map(|(name, score)| scored(name, score).class("own")))
+            .child_some(current.map(|(name, score)| scored(name, score).class("own")))
             .child_some(best.map(|best| scored("Your best", best.score)))
             .children(benchmarks);
         el("table")
@@ -47,23 +47,25 @@ impl ConsoleView<'_> {
 
     pub fn post_mortem(&self) -> El {
         let real = &self.incident.post_mortem;
-        let own = self.console.reviewed(self.page.state);
-        let (title, timeline) = match (own, self.console.benchmarks().last()) {
-            (Some((who, report)), _) => (who.timeline_title().to_owned(), report.timeline.clone()),
+        let reviewed = self.console.reviewed(self.page.state);
+        let (title, timeline) = match (reviewed, self.console.benchmarks().last()) {
+            (Some((author, report)), _) => {
+                (author.timeline_title().to_owned(), report.timeline.clone())
+            }
             (None, Some((name, Benchmark::Known(shift)))) => {
                 (format!("{name}, in our model"), shift.timeline(Time::MAX))
             }
             (None, _) => ("In our model".to_owned(), Vec::new()),
         };
-        let ours = |entry: &Entry| {
+        let simulated_entry = |entry: &Entry| {
             moment(
                 entry.kind,
                 el("span").text(self.incident.clock.read(entry.at)),
                 &entry.says,
             )
         };
-        let theirs = |(at, says): &(String, String)| {
-            moment(EntryKind::Event, el("span").text(at.clone()), says)
+        let real_entry = |(at, text): &(String, String)| {
+            moment(EntryKind::Event, el("span").text(at.clone()), text)
         };
         let column = |id: &'static str, title: String, moments: Vec<El>| {
             el("div")
@@ -72,8 +74,8 @@ impl ConsoleView<'_> {
                 .child(el("ol").class("moments").children(moments))
         };
         // An edited copy may have skipped the response.
-        let has_response = own.is_some() || !self.console.benchmarks().is_empty();
-        let score = own.map(|(who, report)| (who.name(), report.score));
+        let has_response = reviewed.is_some() || !self.console.benchmarks().is_empty();
+        let score = reviewed.map(|(author, report)| (author.name(), report.score));
         let notes = el("div")
             .child_some(has_response.then(|| self.scores(score)))
             .child(el("div").class("prose").child(prose::blocks(&real.notes())));
@@ -86,14 +88,17 @@ impl ConsoleView<'_> {
                     .class("attribution")
                     .child(prose::inlines(&real.attribution())),
             )
-            .child_some(
-                has_response
-                    .then(|| column("own-timeline", title, timeline.iter().map(ours).collect())),
-            )
+            .child_some(has_response.then(|| {
+                column(
+                    "own-timeline",
+                    title,
+                    timeline.iter().map(simulated_entry).collect(),
+                )
+            }))
             .child(column(
                 "real-timeline",
                 "The real timeline".to_owned(),
-                real.timeline.iter().map(theirs).collect(),
+                real.timeline.iter().map(real_entry).collect(),
             ))
             .child(notes)
     }

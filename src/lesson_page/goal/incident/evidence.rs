@@ -21,7 +21,7 @@ const NARROW: &str = "(max-width: 999px)";
 /// The most log lines shown. The learner rewinds to see earlier ones.
 const LOG_LINES: usize = 60;
 
-fn name_of(tab: EvidenceTab) -> &'static str {
+fn tab_name(tab: EvidenceTab) -> &'static str {
     match tab {
         EvidenceTab::Goal => "Goal",
         EvidenceTab::Charts => "Charts",
@@ -33,7 +33,7 @@ fn name_of(tab: EvidenceTab) -> &'static str {
 }
 
 /// A line of a timeline.
-pub fn moment(kind: EntryKind, time: El, says: &str) -> El {
+pub fn moment(kind: EntryKind, time: El, text: &str) -> El {
     let kind = match kind {
         EntryKind::Failure | EntryKind::Alert => "bad",
         EntryKind::Takeover => "takeover",
@@ -44,7 +44,7 @@ pub fn moment(kind: EntryKind, time: El, says: &str) -> El {
     el("li")
         .set("data-kind", kind)
         .child(time.class("when"))
-        .child(el("span").text(unbroken(says)))
+        .child(el("span").text(unbroken(text)))
 }
 
 fn reading(reading: Reading, theme: &Theme) -> El {
@@ -68,7 +68,7 @@ impl ConsoleView<'_> {
     pub fn evidence(&self) -> El {
         let tabs = self.console.tabs(self.page.state, dom::matches(NARROW));
         let chosen = self.console.evidence().tab_among(&tabs);
-        let tab = |tab| self.switch("tab", name_of(tab), Evidence::Tab(tab), tab == chosen);
+        let tab = |tab| self.switch("tab", tab_name(tab), Evidence::Tab(tab), tab == chosen);
         let content = match chosen {
             EvidenceTab::Goal => self.goal(),
             EvidenceTab::Logs => self.logs(),
@@ -77,13 +77,13 @@ impl ConsoleView<'_> {
         };
         let reading = el("section")
             .id("reading")
-            .key(name_of(chosen))
+            .key(tab_name(chosen))
             .set("tabindex", "0")
-            .set("aria-label", name_of(chosen))
+            .set("aria-label", tab_name(chosen))
             .child(content);
         el("div")
             .class("evidence")
-            .set("data-shows", name_of(chosen))
+            .set("data-shows", tab_name(chosen))
             .child(
                 el("p")
                     .class("cluster-head")
@@ -109,19 +109,19 @@ impl ConsoleView<'_> {
             self.switch("tab", name, Evidence::Dashboard(index), index == chosen)
         });
         let theme = self.page.site.theme;
-        let mut shown = all[chosen].1.clone();
+        let mut chart_range = all[chosen].1.clone();
         let mut pager = None;
         // A phone shows one chart at a time, because two would each be too short to read.
-        if self.page.fills_phone() && shown.len() > 1 {
-            let place = self.console.evidence().chart();
-            let count = shown.len();
-            let next = Evidence::Chart((place + 1) % count);
-            let button = button_of("btn", format!("Chart {} of {count} \u{2192}", place + 1));
+        if self.page.fills_phone() && chart_range.len() > 1 {
+            let position = self.console.evidence().chart();
+            let count = chart_range.len();
+            let next = Evidence::Chart((position + 1) % count);
+            let button = button_of("btn", format!("Chart {} of {count} \u{2192}", position + 1));
             let on_click = self.page.link.callback(move |_| Message::Examine(next));
             pager = Some(button.id("next-chart").on_click(on_click));
-            shown = shown.start + place..shown.start + place + 1;
+            chart_range = chart_range.start + position..chart_range.start + position + 1;
         }
-        let charts = shown.filter_map(|index| {
+        let charts = chart_range.filter_map(|index| {
             let shift = self.shift?;
             let chart = Rc::new(shift.chart(index, self.now));
             let label = AttrValue::from(shift.chart_in_words(index, self.now));

@@ -1,4 +1,4 @@
-//! How the console's parts make up the page, with the alert above them and the clock beneath.
+//! The layout of an incident's console, with the alert above it and the clock beneath.
 
 use faultline_exports::html::unbroken;
 use faultline_goals::{Kind, Mark};
@@ -78,7 +78,7 @@ impl<'a> ConsoleView<'a> {
                 Some(act) => self.task(self.act_view(act)).into(),
                 None => self.page.sentence(),
             },
-            strip: Some((self.marks().into(), self.standing().into())),
+            strip: Some((self.marks().into(), self.status_bar().into())),
             ..Screen::default()
         }
     }
@@ -87,7 +87,7 @@ impl<'a> ConsoleView<'a> {
         let (health, measured) = self
             .shift
             .map_or((Health::Quiet, ""), |shift| shift.health(self.now));
-        let (name, mark, words) = match health {
+        let (name, mark, text) = match health {
             Health::Firing => (
                 "firing",
                 Mark::Missed,
@@ -97,7 +97,7 @@ impl<'a> ConsoleView<'a> {
             _ => ("quiet", Mark::Holding, "No alerts. ".to_owned()),
         };
         // Screen readers announce only the state, because the metric changes constantly.
-        let state = el("span").set("role", "status").child(el("b").text(words));
+        let state = el("span").set("role", "status").child(el("b").text(text));
         el("div")
             .class("banner")
             .set("data-health", name)
@@ -117,7 +117,7 @@ impl<'a> ConsoleView<'a> {
             ))
     }
 
-    /// The time of day, and the alert and the actions over the slider.
+    /// The time of day, and marks above the slider for the alert and the actions.
     fn marks(&self) -> El {
         let session = self.page.state.session();
         let (from, to) = (session.beginning(), session.end());
@@ -149,8 +149,8 @@ impl<'a> ConsoleView<'a> {
             )
     }
 
-    /// Beside the slider: the damage so far, and the way to the other steps.
-    fn standing(&self) -> El {
+    /// The area beside the timeline's slider: the damage so far, and the step picker.
+    fn status_bar(&self) -> El {
         let response = self
             .console
             .act(Kind::Break)

@@ -1,4 +1,5 @@
-//! Beside the board: the promises, and beneath them the terms, the scores or a part's settings.
+//! The card beside a brief's board: the promises that the design must keep, and beneath them the
+//! brief's terms, the scores or a part's settings.
 
 use faultline_design::Item;
 use faultline_exports::html::unbroken;
@@ -30,13 +31,13 @@ impl BriefView<'_> {
                         .child(self.scores())
                         .child_some(self.adjustable())
                         .child(self.terms())
-                        .child(self.folded_task()),
+                        .child(self.collapsed_task()),
                 ),
                 _ => (
                     "The brief",
                     self.terms()
                         .child_some(self.adjustable())
-                        .child_some((!active.is_untouched()).then(|| self.folded_task())),
+                        .child_some((!active.is_untouched()).then(|| self.collapsed_task())),
                 ),
             };
             el("section")
@@ -58,7 +59,7 @@ impl BriefView<'_> {
     }
 
     /// The task, collapsed. It stays available beside a verdict because it may define a term.
-    fn folded_task(&self) -> El {
+    fn collapsed_task(&self) -> El {
         el("details")
             .child(el("summary").text("The task"))
             .child(self.task())
@@ -67,7 +68,7 @@ impl BriefView<'_> {
     fn promises(&self) -> El {
         let lines = self.active.checklist();
         let line = |line: &Line| {
-            let standing = match line.mark {
+            let status = match line.mark {
                 Mark::Met => "Kept",
                 Mark::Holding => "Kept in this run",
                 Mark::Missed => "Broken",
@@ -76,8 +77,8 @@ impl BriefView<'_> {
             };
             el("li")
                 .set("data-mark", line.mark.name())
-                .set("title", standing)
-                .child(sign(line.mark).set("aria-label", format!("{standing}:")))
+                .set("title", status)
+                .child(sign(line.mark).set("aria-label", format!("{status}:")))
                 .child(el("span").text(unbroken(&line.says)))
                 .child(el("b").text(unbroken(&line.shows)))
         };
@@ -157,7 +158,7 @@ impl BriefView<'_> {
         el("div")
             .child_some(self.changes())
             .child(self.scores())
-            .child_some(active.invitation().map(|words| el("p").text(words)))
+            .child_some(active.invitation().map(|text| el("p").text(text)))
             .child(el("p").id("scores-key").text(SCORES_KEY))
             .child_some(links("Learn more:", lessons.collect()))
     }

@@ -1,4 +1,4 @@
-//! Beneath the board: the one thing to read now, and the buttons.
+//! The area beneath a brief's board: the current task, test progress or verdict, and the buttons.
 
 use faultline_exports::html::unbroken;
 use faultline_page::brief::{BriefMessage, Panel, Pointer};
@@ -16,7 +16,7 @@ impl BriefView<'_> {
         let active = self.active;
         let prompt = active
             .prompt()
-            .map(|(words, _)| el("p").id("prompt").child(el("mark").text(unbroken(words))));
+            .map(|(text, _)| el("p").id("prompt").child(el("mark").text(unbroken(text))));
         let link = (active.was_link_copied() == Some(false)).then(|| {
             el("input")
                 .class("field")
@@ -28,7 +28,7 @@ impl BriefView<'_> {
             .progress()
             .or_else(|| self.verdict())
             .or_else(|| Some(self.guidance()?.class("say").id("say")));
-        let words = el("div")
+        let text = el("div")
             .class("studio-words")
             .set("tabindex", "0")
             .child_some(self.page.refusal())
@@ -56,7 +56,7 @@ impl BriefView<'_> {
         el("section")
             .class("studio-sentence")
             .set("aria-label", "What is happening")
-            .child(words)
+            .child(text)
             .child(
                 el("div")
                     .class("brief-actions")
@@ -78,13 +78,13 @@ impl BriefView<'_> {
     /// The brief's background in presenter mode. It goes beneath the task, because large type
     /// leaves no room for it in the side panel.
     fn projected_background(&self) -> Option<El> {
-        let is_free = !self.has_news() && self.active.hint().is_none();
+        let is_free = !self.has_status_text() && self.active.hint().is_none();
         let is_shown = is_free && self.page.state.is_presenting();
         let facts = self.background().filter(|_| is_shown)?;
         Some(facts.id("projected-background"))
     }
 
-    fn has_news(&self) -> bool {
+    fn has_status_text(&self) -> bool {
         let active = self.active;
         active.progress().is_some()
             || active.report().or(active.last_loss()).is_some()
@@ -96,8 +96,8 @@ impl BriefView<'_> {
     /// scores.
     fn phone_invitation(&self) -> Option<El> {
         let active = self.active;
-        let words = active.invitation().filter(|_| active.panel().is_none())?;
-        Some(el("div").class("narrow-only").child(el("p").text(words)))
+        let text = active.invitation().filter(|_| active.panel().is_none())?;
+        Some(el("div").class("narrow-only").child(el("p").text(text)))
     }
 
     /// The brief's terms on a phone. At first they all appear beneath the task. Once the learner
@@ -105,13 +105,15 @@ impl BriefView<'_> {
     /// says what has changed.
     fn phone_terms(&self) -> Option<El> {
         let active = self.active;
-        let has_news = self.has_news();
+        let has_status_text = self.has_status_text();
         let terms = if active.panel() == Some(Panel::Win) {
             el("div").child(self.changes()?)
         } else if active.is_untouched() {
             self.conditions().child_some(self.background())
         } else {
-            self.background().filter(|_| !has_news)?.id("background")
+            self.background()
+                .filter(|_| !has_status_text)?
+                .id("background")
         };
         Some(terms.class("narrow-only"))
     }
@@ -153,19 +155,19 @@ impl BriefView<'_> {
     fn progress(&self) -> Option<El> {
         let progress = self.active.progress()?;
         if self.active.verdict_at().is_some() {
-            let words = "Watch how the design copes with this run. The verdict follows.";
-            return Some(el("p").id("test-progress").text(words));
+            let text = "Watch how the design copes with this run. The verdict follows.";
+            return Some(el("p").id("test-progress").text(text));
         }
         let total = progress.total.max(1);
         let bar = el("progress")
             .set("aria-label", "Runs passed")
             .set("max", total.to_string())
             .set("value", progress.done.to_string());
-        let place = format!("Run {} of {total}: ", total.min(progress.done + 1));
+        let run_number = format!("Run {} of {total}: ", total.min(progress.done + 1));
         Some(
             el("p")
                 .id("test-progress")
-                .child(el("b").text(place))
+                .child(el("b").text(run_number))
                 .child(el("span").text(progress.words))
                 .child(bar),
         )
@@ -189,7 +191,7 @@ impl BriefView<'_> {
 
     /// Says whose design this is, if not the learner's. After a win, the heading says so instead.
     fn ownership(&self) -> Option<El> {
-        let words = match self.active.author() {
+        let text = match self.active.author() {
             _ if self.active.is_won() => return None,
             Author::Learner => return None,
             Author::Link => {
@@ -199,12 +201,12 @@ impl BriefView<'_> {
                 "This design comes from Show me, so it is not saved and does not count as yours."
             }
         };
-        Some(el("p").class("feedback muted").id("ownership").text(words))
+        Some(el("p").class("feedback muted").id("ownership").text(text))
     }
 
     fn second_button(&self) -> El {
         let active = self.active;
-        let (id, words, message) = match active.failure() {
+        let (id, text, message) = match active.failure() {
             _ if active.progress().is_some() => ("stop-test", "Stop", BriefMessage::StopTest),
             Some(replay) if replay.follow.is_some() => (
                 "follow-request",
@@ -219,31 +221,31 @@ impl BriefView<'_> {
             }
             _ => return self.editor.follow_button(),
         };
-        button_of("btn", words)
+        button_of("btn", text)
             .id(id)
             .on_click(self.editor.sender.sends(message))
     }
 
     fn return_button(&self) -> El {
-        let words = if self.active.has_own_design() {
+        let text = if self.active.has_own_design() {
             "Back to my design"
         } else {
             "Try it yourself"
         };
-        button_of("", words)
+        button_of("", text)
             .id("own-design")
             .on_click(self.editor.sender.sends(BriefMessage::ReturnToOwn))
     }
 
-    /// The quiet buttons that every goal has, and those that open the panels.
+    /// The secondary buttons that every goal has, and those that open the panels.
     fn help(&self) -> El {
         let active = self.active;
         let goal = self.active.goal();
         let is_open = !active.is_won();
         let is_own = active.author() == Author::Learner;
-        let toggle = |id: &'static str, words: [&'static str; 2], panel| {
+        let toggle = |id: &'static str, text: [&'static str; 2], panel| {
             let is_shown = active.panel() == Some(panel);
-            button_of("", words[usize::from(is_shown)])
+            button_of("", text[usize::from(is_shown)])
                 .id(id)
                 .state("aria-expanded", is_shown)
                 .on_click(

@@ -22,7 +22,7 @@ impl Props {
         all
     }
 
-    fn call(&self, call: usize, can_rise: bool) -> El {
+    fn call(&self, call: usize, can_move_up: bool) -> El {
         let item = Item::Connection(call);
         let link = self.design.link(call);
         let callee = self.design.parts[self.design.connections[call].to].label();
@@ -36,8 +36,8 @@ impl Props {
             .into_iter()
             .chain(link.optional.then_some("optional"))
             .collect();
-        let action = |face: &'static str, name: String, edit: Edit| {
-            button_of("btn quiet", face)
+        let action = |label: &'static str, name: String, edit: Edit| {
+            button_of("btn quiet", label)
                 .set("title", name.clone())
                 .set("aria-label", name)
                 .on_click(self.sender.sends(edit))
@@ -49,7 +49,7 @@ impl Props {
                     .on_click(self.sender.sends(StudioMessage::Select(Some(item)))),
             )
             .child(el("small").text(notes.join(", ")))
-            .child_some(can_rise.then(|| {
+            .child_some(can_move_up.then(|| {
                 action(
                     "\u{2191}",
                     format!("Call {callee} earlier"),
@@ -64,7 +64,7 @@ impl Props {
     }
 
     pub(super) fn advice(&self) -> Option<El> {
-        let words = match self.item {
+        let text = match self.item {
             Item::Connection(call) => advice(&self.design, call)?,
             Item::Site if self.design.zones() == 1 => {
                 "Every machine is in one place. Add zones to spread them out, and then lose one."
@@ -72,6 +72,6 @@ impl Props {
             }
             _ => return None,
         };
-        Some(el("p").id("setting-advice").text(words))
+        Some(el("p").id("setting-advice").text(text))
     }
 }

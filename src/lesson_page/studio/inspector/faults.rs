@@ -10,19 +10,19 @@ use crate::workspace::intent::Intent;
 impl Props {
     pub(super) fn foot(&self) -> Option<El> {
         let is_free = self.rules.is_free();
-        let whole = self
+        let zoneless = self
             .outages
             .iter()
             .filter(|outage| outage.zone.is_none())
             .flat_map(|outage| &outage.faults);
-        let whole: Vec<_> = whole.map(|fault| self.fault(fault)).collect();
-        (whole.len() + self.faults.len() > 0).then(|| {
+        let zoneless: Vec<_> = zoneless.map(|fault| self.fault(fault)).collect();
+        (zoneless.len() + self.faults.len() > 0).then(|| {
             el("div")
                 .class("item-foot")
                 .set("role", "group")
                 .set("aria-label", "Faults")
                 .child_some((!is_free).then(|| el("span").text("See what happens:")))
-                .child(el("div").children(whole))
+                .child(el("div").children(zoneless))
                 .children(self.faults.iter().map(|fault| self.fault(fault)))
                 .child_some((self.faults.len() > 1 && is_free).then(|| self.all_machines()))
         })

@@ -45,9 +45,9 @@ pub fn address(file: &str) -> String {
 
 /// Something that the page needs did not load.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Unloaded;
+pub struct LoadFailed;
 
-impl Unloaded {
+impl LoadFailed {
     /// Creates the error and notifies static/page/start.js, since the site may have a newer
     /// version.
     pub fn announced() -> Self {
@@ -57,7 +57,7 @@ impl Unloaded {
 }
 
 #[cfg(feature = "split")]
-impl From<wasm_split_helpers::SplitLoaderError> for Unloaded {
+impl From<wasm_split_helpers::SplitLoaderError> for LoadFailed {
     fn from(_: wasm_split_helpers::SplitLoaderError) -> Self {
         Self::announced()
     }
@@ -67,7 +67,7 @@ impl From<wasm_split_helpers::SplitLoaderError> for Unloaded {
 ///
 /// # Errors
 /// It did not load.
-pub async fn fetch<T: DeserializeOwned>(file: &str) -> Result<T, Unloaded> {
+pub async fn fetch<T: DeserializeOwned>(file: &str) -> Result<T, LoadFailed> {
     match copy::file(file) {
         Some(bytes) => decode(&bytes),
         None => fetch_published(file).await,
@@ -78,7 +78,7 @@ pub async fn fetch<T: DeserializeOwned>(file: &str) -> Result<T, Unloaded> {
 ///
 /// # Errors
 /// It did not load.
-pub async fn fetch_published<T: DeserializeOwned>(file: &str) -> Result<T, Unloaded> {
+pub async fn fetch_published<T: DeserializeOwned>(file: &str) -> Result<T, LoadFailed> {
     read(request(file)).await
 }
 
@@ -97,15 +97,15 @@ fn request(file: &str) -> Promise {
 ///
 /// # Errors
 /// It did not load.
-pub async fn fetch_bytes(file: &str) -> Result<Vec<u8>, Unloaded> {
+pub async fn fetch_bytes(file: &str) -> Result<Vec<u8>, LoadFailed> {
     read_bytes(request(file)).await
 }
 
-async fn read<T: DeserializeOwned>(response: Promise) -> Result<T, Unloaded> {
+async fn read<T: DeserializeOwned>(response: Promise) -> Result<T, LoadFailed> {
     decode(&read_bytes(response).await?)
 }
 
-async fn read_bytes(response: Promise) -> Result<Vec<u8>, Unloaded> {
+async fn read_bytes(response: Promise) -> Result<Vec<u8>, LoadFailed> {
     let bytes = async {
         let response = JsFuture::from(response).await?;
         let response: Response = response.dyn_into()?;
@@ -114,19 +114,19 @@ async fn read_bytes(response: Promise) -> Result<Vec<u8>, Unloaded> {
         }
         Ok(Uint8Array::new(&JsFuture::from(response.array_buffer()?).await?).to_vec())
     };
-    bytes.await.map_err(|_| Unloaded::announced())
+    bytes.await.map_err(|_| LoadFailed::announced())
 }
 
-fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Unloaded> {
-    postcard::from_bytes(bytes).map_err(|_| Unloaded::announced())
+fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, LoadFailed> {
+    postcard::from_bytes(bytes).map_err(|_| LoadFailed::announced())
 }
 
 /// Adds a style sheet to the page, unless it is there already.
 ///
 /// # Errors
 /// It did not load.
-pub async fn load_style(file: &str) -> Result<(), Unloaded> {
-    add_style(file).await.ok_or_else(Unloaded::announced)
+pub async fn load_style(file: &str) -> Result<(), LoadFailed> {
+    add_style(file).await.ok_or_else(LoadFailed::announced)
 }
 
 async fn add_style(file: &str) -> Option<()> {
@@ -158,7 +158,7 @@ pub enum OpenError {
     /// The edits in the address are invalid; holds the message.
     Copy(String),
     /// A download failed; a retry may help.
-    Unloaded,
+    LoadFailed,
 }
 
 impl From<RunError> for OpenError {
@@ -167,9 +167,9 @@ impl From<RunError> for OpenError {
     }
 }
 
-impl From<Unloaded> for OpenError {
-    fn from(_: Unloaded) -> Self {
-        Self::Unloaded
+impl From<LoadFailed> for OpenError {
+    fn from(_: LoadFailed) -> Self {
+        Self::LoadFailed
     }
 }
 
@@ -187,10 +187,10 @@ macro_rules! warm_up_system {
 macro_rules! load_system {
     ($($system:ident)*) => {
         /// Loads a system's code. In the published site, each system is a separate download.
-        async fn load_system_part(name: &str) -> Result<&'static SystemInfo, Unloaded> {
+        async fn load_system_part(name: &str) -> Result<&'static SystemInfo, LoadFailed> {
             $(
                 lazy! { $system:
-                    fn $system() -> Result<&'static SystemInfo, Unloaded> {
+                    fn $system() -> Result<&'static SystemInfo, LoadFailed> {
                         warm_up_system!($system);
                         Ok(&faultline_systems::$system::INFO)
                     }
@@ -209,7 +209,7 @@ faultline_systems::each_system!(load_system);
 ///
 /// # Errors
 /// It did not load.
-pub async fn load_system(name: &str) -> Result<&'static SystemInfo, Unloaded> {
+pub async fn load_system(name: &str) -> Result<&'static SystemInfo, LoadFailed> {
     if name != hashes::SYSTEM {
         return load_system_part(name).await;
     }
@@ -217,16 +217,16 @@ pub async fn load_system(name: &str) -> Result<&'static SystemInfo, Unloaded> {
     hashes.and(system)
 }
 
-type Installing = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, Unloaded>>>>;
+type Installing = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, LoadFailed>>>>;
 
 lazy! { hosted:
-    fn installer() -> Result<fn(Promise) -> Installing, Unloaded> {
+    fn installer() -> Result<fn(Promise) -> Installing, LoadFailed> {
         Ok(|file| Box::pin(async { Ok(faultline_systems::hosted::install(read(file).await?)) }))
     }
 }
 
 /// Loads a system that is written in Python: its declarations, and the code that hosts them all.
-async fn load_protocol(name: &str) -> Result<&'static SystemInfo, Unloaded> {
+async fn load_protocol(name: &str) -> Result<&'static SystemInfo, LoadFailed> {
     let file = request(&format!("{name}.protocol.bin"));
     installer().await?(file).await
 }
@@ -243,7 +243,7 @@ pub async fn open(
     lesson: LessonEntry,
     address: &Address,
     is_converted: bool,
-) -> Result<(Whole, Session, Vec<SavedRun>), OpenError> {
+) -> Result<(FullLesson, Session, Vec<SavedRun>), OpenError> {
     let ((lesson, extras), system, reader) = load(lesson, address).await?;
     let contents = reader
         .map(|reader| (reader.read)(address, &lesson.0))
@@ -278,7 +278,7 @@ pub async fn open(
 ///
 /// # Errors
 /// The link decoders did not load. A link that they cannot read gives no run.
-pub async fn run_in(link: &str, lesson: &Lesson) -> Result<Option<Run>, Unloaded> {
+pub async fn run_in(link: &str, lesson: &Lesson) -> Result<Option<Run>, LoadFailed> {
     let read = link::load().await?.read;
     let address = Address::parse(link).ok();
     let contents = address.and_then(|address| read(&address, lesson).ok());
@@ -318,7 +318,7 @@ async fn load(lesson: LessonEntry, address: &Address) -> Result<Loaded, OpenErro
         }
     };
     let (lesson, system, reader) = join3(
-        whole(lesson.0),
+        load_full_lesson(lesson.0),
         load_system_part(&lesson.0.opening.system),
         reader,
     )
@@ -334,18 +334,18 @@ async fn load(lesson: LessonEntry, address: &Address) -> Result<Loaded, OpenErro
 }
 
 /// A whole lesson, its system, and the link decoders if its address needs them.
-pub(crate) type Loaded = (Whole, &'static SystemInfo, Option<link::Reader>);
+pub(crate) type Loaded = (FullLesson, &'static SystemInfo, Option<link::Reader>);
 
 /// A lesson with its prose, and the extra data from its file.
-pub type Whole = (LessonRef, Extras);
+pub type FullLesson = (LessonRef, Extras);
 
 /// Loads a lesson's prose, unless that has been done.
-pub(crate) async fn whole(entry: &Lesson) -> Result<Whole, Unloaded> {
+pub(crate) async fn load_full_lesson(entry: &Lesson) -> Result<FullLesson, LoadFailed> {
     thread_local! {
         /// A cache of the lessons that have been downloaded.
-        static CACHE: RefCell<Vec<Whole>> = const { RefCell::new(Vec::new()) };
+        static CACHE: RefCell<Vec<FullLesson>> = const { RefCell::new(Vec::new()) };
     }
-    let is_match = |(lesson, _): &&Whole| lesson.0.slug == entry.slug;
+    let is_match = |(lesson, _): &&FullLesson| lesson.0.slug == entry.slug;
     let cached = || CACHE.with_borrow(|cache| cache.iter().find(is_match).cloned());
     if let Some(lesson) = cached() {
         return Ok(lesson);
@@ -362,7 +362,7 @@ type Index = (Course, Vec<(String, String)>, Roadmap);
 static INDEX: OnceLock<Index> = OnceLock::new();
 
 /// Loads the course's index, which has the lessons without their prose. The page does this first.
-pub async fn load_course() -> Result<(), Unloaded> {
+pub async fn load_course() -> Result<(), LoadFailed> {
     let index = fetch("index.bin").await?;
     INDEX.get_or_init(|| index);
     Ok(())

@@ -28,7 +28,7 @@ use crate::app::handover::Handover;
 use crate::app::part::{Lazy, Part};
 use crate::app::storage::Local;
 use crate::app::{Site, dom};
-use crate::content::{Unloaded, load_style};
+use crate::content::{LoadFailed, load_style};
 use crate::lazy::lazy;
 use crate::lesson_page::remote::StateReader;
 
@@ -39,7 +39,7 @@ pub struct Entries {
 }
 
 lazy! { editor:
-    fn load() -> Result<&'static Entries, Unloaded> {
+    fn load() -> Result<&'static Entries, LoadFailed> {
         Ok(&Entries {
             screen: |site, address| html! { <screen::Screen {site} {address} /> },
             open_files: files::open,
@@ -48,7 +48,7 @@ lazy! { editor:
 }
 
 impl Lazy for Entries {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         let (entries, style) = join(load(), load_style("editor/style.css")).await;
         // Tells static/page/start.js to add the editor to the offline copy, which omits it until
         // now.
@@ -107,7 +107,9 @@ pub fn add_moment(lesson: &StateReader, handover: &Handover) {
 pub async fn open_file(file: File, handover: &'static Handover, refuse: Callback<String>) {
     match Entries::load().await {
         Ok(entries) => (entries.open_files)(vec![file], handover, refuse),
-        Err(Unloaded) => refuse.emit("The editor did not load. Check your connection.".to_owned()),
+        Err(LoadFailed) => {
+            refuse.emit("The editor did not load. Check your connection.".to_owned())
+        }
     }
 }
 

@@ -19,13 +19,13 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 use crate::app::dom;
-use crate::content::{Unloaded, fetch, load_system};
+use crate::content::{LoadFailed, fetch, load_system};
 use crate::lazy::lazy;
-use crate::workspace::code::wire::{Heard, Wire};
+use crate::workspace::code::wire::{WorkerConnection, WorkerEvent};
 
 /// The number of events to process before yielding to the browser.
-const BITE_EVENTS: u64 = 4_000;
-const UNLOADED: &str = "The simulation did not load. Check your connection and try again.";
+const EVENTS_PER_BATCH: u64 = 4_000;
+const LOAD_FAILED: &str = "The simulation did not load. Check your connection and try again.";
 
 #[wasm_bindgen]
 extern "C" {
@@ -41,7 +41,7 @@ extern "C" {
 type Serving = Pin<Box<dyn Future<Output = ()>>>;
 
 lazy! { figures:
-    fn load() -> Result<fn(Host) -> Serving, Unloaded> {
+    fn load() -> Result<fn(Host) -> Serving, LoadFailed> {
         Ok(|host| Box::pin(serve(host)))
     }
 }
@@ -57,7 +57,7 @@ impl Host {
     pub async fn serve(self) {
         match load().await {
             Ok(serve) => serve(self).await,
-            Err(Unloaded) => self.abandon(),
+            Err(LoadFailed) => self.abandon(),
         }
     }
 }
@@ -121,10 +121,10 @@ impl Simulator {
     async fn frame(&mut self, request: &Request) -> Result<[String; 4], String> {
         if self.figures.is_empty() {
             let file = format!("{}.figures.bin", request.lesson);
-            let figures: Vec<Figure> = fetch(&file).await.map_err(|_| UNLOADED)?;
+            let figures: Vec<Figure> = fetch(&file).await.map_err(|_| LOAD_FAILED)?;
             self.figures = figures.into_iter().map(|figure| (figure, None)).collect();
         }
-        let (figure, slot) = self.figures.get_mut(request.figure).ok_or(UNLOADED)?;
+        let (figure, slot) = self.figures.get_mut(request.figure).ok_or(LOAD_FAILED)?;
         let running = match slot.take().filter(|running| running.value == request.value) {
             Some(running) => running,
             None => Running::new(figure, request.value.as_deref(), &mut self.recorder).await?,
@@ -137,22 +137,22 @@ impl Simulator {
         } = slot.insert(running);
         if request.elapsed == 0.0 {
             *pacer = Pacer::default();
-            session.seek(request.to, BITE_EVENTS);
+            session.seek(request.to, EVENTS_PER_BATCH);
         } else if let Some(&pane) = figure.mechanisms.first() {
             let frame = Frame {
                 pane,
                 seconds: request.elapsed,
                 speed: request.speed,
                 until: request.to,
-                max_events: BITE_EVENTS,
+                max_events: EVENTS_PER_BATCH,
             };
             pacer.advance(session, frame);
         } else {
             // A chart has no messages to slow down for.
             let step = Span::from_secs(1).scaled(request.elapsed * request.speed);
-            session.seek((session.now() + step).min(request.to), BITE_EVENTS);
+            session.seek((session.now() + step).min(request.to), EVENTS_PER_BATCH);
         }
-        while !session.settle(BITE_EVENTS).reached {
+        while !session.settle(EVENTS_PER_BATCH).reached {
             dom::yield_to_browser().await;
         }
         let panes = 0..session.pane_count();
@@ -172,7 +172,7 @@ impl Running {
     ) -> Result<Self, String> {
         let system = load_system(&figure.run.system)
             .await
-            .map_err(|_| UNLOADED)?;
+            .map_err(|_| LOAD_FAILED)?;
         let mut session = figure.open(system, value).map_err(|why| why.to_string())?;
         if let Some(request) = session.wanted_recording() {
             let recorded = recorder.record(request).await?;
@@ -190,8 +190,8 @@ impl Running {
 /// The worker that has the tapes and the Python engine.
 #[derive(Default)]
 struct Recorder {
-    wire: Option<Wire>,
-    reply: Rc<Cell<Option<Heard>>>,
+    wire: Option<WorkerConnection>,
+    reply: Rc<Cell<Option<WorkerEvent>>>,
     waker: Rc<AtomicWaker>,
 }
 
@@ -200,27 +200,27 @@ impl Recorder {
         if self.wire.is_none() {
             let reply = Rc::clone(&self.reply);
             let waker = Rc::clone(&self.waker);
-            self.wire = Wire::new(move |event| {
-                if matches!(event, Heard::EngineReply(..) | Heard::Failed(_)) {
+            self.wire = WorkerConnection::new(move |event| {
+                if matches!(event, WorkerEvent::EngineReply(..) | WorkerEvent::Failed(_)) {
                     reply.set(Some(event));
                     waker.wake();
                 }
             });
         }
-        let wire = self.wire.as_mut().ok_or(UNLOADED)?;
+        let wire = self.wire.as_mut().ok_or(LOAD_FAILED)?;
         wire.send(&EngineRequest::Record(request));
         let event = poll_fn(|context| {
             self.waker.register(context.waker());
             self.reply.take().map_or(Poll::Pending, Poll::Ready)
         });
         match event.await {
-            Heard::EngineReply(_, EngineReply::Recorded(recorded)) => recorded
+            WorkerEvent::EngineReply(_, EngineReply::Recorded(recorded)) => recorded
                 .map_err(|why| format!("The program fails with this setting: {}", why.message)),
-            Heard::Failed(failure) => {
+            WorkerEvent::Failed(failure) => {
                 self.wire = None;
                 Err(failure.sentence())
             }
-            _ => Err(UNLOADED.to_owned()),
+            _ => Err(LOAD_FAILED.to_owned()),
         }
     }
 }

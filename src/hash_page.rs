@@ -21,7 +21,7 @@ use yew::prelude::*;
 use crate::app::Site;
 use crate::app::el::{El, el};
 use crate::app::part::{Lazy, Part};
-use crate::content::{LessonEntry, Unloaded, load_style};
+use crate::content::{LessonEntry, LoadFailed, load_style};
 use crate::lazy::lazy;
 
 pub const TITLE: &str = "Hash playground";
@@ -32,13 +32,13 @@ pub const SYSTEM: &str = "sharding";
 pub struct Hashes(fn(Site) -> Html);
 
 lazy! { hashes:
-    fn load() -> Result<&'static Hashes, Unloaded> {
+    fn load() -> Result<&'static Hashes, LoadFailed> {
         Ok(&Hashes(|site| html! { <screen::Screen {site} /> }))
     }
 }
 
 impl Lazy for Hashes {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         let (hashes, style) = join(load(), load_style("hash/style.css")).await;
         style.and(hashes)
     }

@@ -35,7 +35,7 @@ pub fn start() {
     wasm_bindgen_futures::spawn_local(async {
         app::dom::yield_to_browser().await;
         if content::load_course().await.is_err() {
-            app::dom::say_progress("The lessons did not load. Reload the page to try again.");
+            app::dom::show_startup_error("The lessons did not load. Reload the page to try again.");
             return;
         }
         let props = app::prepare().await;

@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use crate::app::handover::Handover;
 use crate::app::part::Lazy;
-use crate::content::{Unloaded, load_style};
+use crate::content::{LoadFailed, load_style};
 use crate::lazy::lazy;
 use crate::workspace::intent::Workspace;
 
@@ -66,7 +66,7 @@ pub struct Sweeps {
 }
 
 lazy! { sweeps:
-    fn load() -> Result<&'static Sweeps, Unloaded> {
+    fn load() -> Result<&'static Sweeps, LoadFailed> {
         Ok(&Sweeps {
             step: step::content,
             what_if: what_if::content,
@@ -75,7 +75,7 @@ lazy! { sweeps:
 }
 
 impl Lazy for Sweeps {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         crate::content::hashes::stop_deferring().await?;
         let (sweeps, style) = join(load(), load_style("sweep/style.css")).await;
         style.and(sweeps)

@@ -43,7 +43,7 @@ pub fn set_title(page: &str) {
 }
 
 /// Replaces index.html's loading message, and announces the new text as an alert.
-pub fn say_progress(message: &str) {
+pub fn show_startup_error(message: &str) {
     if let Some(progress) = document().get_element_by_id("progress") {
         let _ = progress.set_attribute("role", "alert");
         progress.set_text_content(Some(message));

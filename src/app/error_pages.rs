@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::Site;
 use super::el::{El, el};
 use super::header::header;
-use crate::content::{LessonEntry, OpenError, Unloaded, course};
+use crate::content::{LessonEntry, LoadFailed, OpenError, course};
 use crate::lazy::lazy;
 
 /// The entry points of the lazily loaded error pages.
@@ -33,7 +33,7 @@ lazy! { error_pages:
     ///
     /// # Errors
     /// It did not load.
-    pub fn load() -> Result<&'static Pages, Unloaded> {
+    pub fn load() -> Result<&'static Pages, LoadFailed> {
         Ok(&PAGES)
     }
 }
@@ -58,7 +58,7 @@ fn broken_link(site: &Site, lesson: LessonEntry, why: &OpenError) -> Html {
     let (title, why) = match why {
         OpenError::Run(why) => ("This run cannot be opened", why.to_string()),
         OpenError::Copy(why) => ("This copy cannot be opened", why.clone()),
-        OpenError::Unloaded => ("This run cannot be opened", "it did not load".to_owned()),
+        OpenError::LoadFailed => ("This run cannot be opened", "it did not load".to_owned()),
     };
     if !lesson.is_in_course() {
         return not_found(site, title, why);

@@ -18,7 +18,7 @@ pub fn header(site: &Site, current: Option<Entry>) -> Html {
     el("header")
         .class("top")
         .child(logo(el("span")))
-        .child_some((!is_embedded && !site.room).then(|| menu(site, current)))
+        .child_some((!is_embedded && !site.is_presenting).then(|| menu(site, current)))
         .into()
 }
 
@@ -49,7 +49,7 @@ fn menu(site: &Site, current: Option<Entry>) -> El {
             .on_click(Callback::from(|_| close_menu()));
         el("li").child(link)
     };
-    let label = format!("Theme: {}", site.choice.name());
+    let label = format!("Theme: {}", site.theme_choice.name());
     let theme = el("button")
         .id("theme")
         .set("type", "button")

@@ -39,7 +39,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::DragEvent;
 use yew::prelude::*;
 
-use crate::content::{LessonEntry, Unloaded, course, load_style};
+use crate::content::{LessonEntry, LoadFailed, course, load_style};
 use crate::course_page::Section;
 use crate::lesson_page::{self, LessonPage, Prepared, tools};
 use crate::workspace::code::CodeState;
@@ -57,13 +57,13 @@ pub struct Site {
     /// The current theme.
     pub theme: &'static Theme,
     /// The reader's choice of theme.
-    pub choice: Choice,
+    pub theme_choice: Choice,
     /// Goes on to the next theme.
     pub on_theme: Callback<()>,
     /// Called when presenting starts or ends, so that the theme can follow.
-    pub on_project: Callback<bool>,
+    pub on_present: Callback<bool>,
     /// Whether presenter mode is on. It persists from one lesson to the next.
-    pub room: bool,
+    pub is_presenting: bool,
     /// Progress in every lesson.
     pub progress: Rc<Progress>,
     /// Saves the progress in a lesson.
@@ -110,9 +110,9 @@ pub struct App {
     progress: Rc<Progress>,
     notices: Vec<Notice>,
     /// The home page's renderer, once it has loaded; `None` while it is not needed.
-    course: Option<Result<course_page::Page, Unloaded>>,
+    course: Option<Result<course_page::Page, LoadFailed>>,
     /// The error pages, once their code has loaded or failed to.
-    error_pages: Option<Result<&'static error_pages::Pages, Unloaded>>,
+    error_pages: Option<Result<&'static error_pages::Pages, LoadFailed>>,
     handover: &'static Handover,
     code_state: &'static CodeState,
     chosen_path: &'static ChosenPath,
@@ -182,9 +182,9 @@ pub enum Msg {
     /// Activate the newer version, through static/page/start.js.
     ActivateNewVersion,
     /// The home page's code has loaded, or failed to.
-    Course(Result<course_page::Page, Unloaded>),
+    Course(Result<course_page::Page, LoadFailed>),
     /// The error pages have loaded, or failed to.
-    ErrorPages(Result<&'static error_pages::Pages, Unloaded>),
+    ErrorPages(Result<&'static error_pages::Pages, LoadFailed>),
     /// Retry a failed load.
     Retry,
     /// A lesson's progress changed.
@@ -375,10 +375,10 @@ impl Component for App {
         let link = ctx.link();
         let site = Site {
             theme: self.theme(),
-            choice: self.choice,
+            theme_choice: self.choice,
             on_theme: link.callback(|()| Msg::NextTheme),
-            room: self.choice_before_presenting.is_some(),
-            on_project: link.callback(Msg::Present),
+            is_presenting: self.choice_before_presenting.is_some(),
+            on_present: link.callback(Msg::Present),
             progress: Rc::clone(&self.progress),
             on_progress: link.callback(|(slug, lesson)| Msg::Progress(slug, lesson)),
             on_all_progress: link.callback(Msg::AllProgress),
@@ -400,7 +400,7 @@ impl Component for App {
             .set("href", "#main")
             .on_click(skip)
             .text("Skip to the content");
-        let is_for_audience = site.room
+        let is_for_audience = site.is_presenting
             || (self.address.as_ref()).is_ok_and(|at| at.embeds() || *at == Address::Speaker);
         let offer = if is_for_audience {
             Html::default()
@@ -465,7 +465,7 @@ fn listen_for_dropped_files(
         spawn_local(async move {
             match tools::load().await {
                 Ok(tools) => (tools.open)(file, handover, refuse),
-                Err(Unloaded) => refuse.emit(
+                Err(LoadFailed) => refuse.emit(
                     "The file could not be opened, because part of the page did not load."
                         .to_owned(),
                 ),
@@ -580,9 +580,9 @@ impl App {
         }
         match loaded_page {
             Some(Ok(page)) => page,
-            Some(Err(Unloaded)) => {
+            Some(Err(LoadFailed)) => {
                 let retry = ctx.link().callback(|_| Msg::Retry);
-                opening::unloaded(site, TITLE, retry)
+                opening::load_failed(site, TITLE, retry)
             }
             None if splash::is_shown() => Html::default(),
             None => opening::loading(site, TITLE),
@@ -593,7 +593,7 @@ impl App {
     fn error_page(
         &self,
         page: impl Fn(&error_pages::Pages) -> Html,
-    ) -> Option<Result<Html, Unloaded>> {
+    ) -> Option<Result<Html, LoadFailed>> {
         self.error_pages.map(|loaded| loaded.map(page))
     }
 

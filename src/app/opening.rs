@@ -13,7 +13,7 @@ pub fn loading(site: &Site, title: &'static str) -> Html {
 }
 
 /// The placeholder when the page's code failed to load; `retry` tries again.
-pub fn unloaded(site: &Site, title: &'static str, retry: Callback<MouseEvent>) -> Html {
+pub fn load_failed(site: &Site, title: &'static str, retry: Callback<MouseEvent>) -> Html {
     let why = el("p").class("reason").id("why").set("role", "alert").text(
         "Part of this page did not load. Check your connection and try again. None of your work \
          has been lost.",

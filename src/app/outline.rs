@@ -4,13 +4,13 @@ use std::sync::{Arc, OnceLock};
 
 use faultline_curriculum::outline::{LessonOutline, Outline};
 
-use super::quiz::Asked;
-use crate::content::{Unloaded, copy, fetch};
+use super::quiz::QuizQuestion;
+use crate::content::{LoadFailed, copy, fetch};
 
 static OUTLINE: OnceLock<Arc<Outline>> = OnceLock::new();
 
 /// Loads the outline, unless that has been done.
-pub(crate) async fn load() -> Result<Arc<Outline>, Unloaded> {
+pub(crate) async fn load() -> Result<Arc<Outline>, LoadFailed> {
     if OUTLINE.get().is_none() {
         let loaded = fetch("outline.bin").await?;
         OUTLINE.get_or_init(|| Arc::new(loaded));
@@ -36,13 +36,13 @@ pub(crate) fn of_course() -> &'static Outline {
 }
 
 /// Loads a lesson's closing questions.
-pub(crate) async fn questions(lesson: &LessonOutline) -> Result<Vec<Asked>, Unloaded> {
+pub(crate) async fn questions(lesson: &LessonOutline) -> Result<Vec<QuizQuestion>, LoadFailed> {
     if lesson.questions.is_empty() {
         return Ok(Vec::new());
     }
     let slug = lesson.slug.as_str();
     let questions: Vec<_> = fetch(&format!("{slug}.questions.bin")).await?;
-    let with_lesson = |question| Asked {
+    let with_lesson = |question| QuizQuestion {
         slug: slug.to_owned(),
         question,
         is_edited: false,

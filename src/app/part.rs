@@ -4,13 +4,13 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::el::{button_of, el};
-use crate::content::Unloaded;
+use crate::content::LoadFailed;
 use crate::lesson_page::tools::Tools;
 
 /// A table of functions that loads on demand.
 pub trait Lazy: 'static {
     /// Loads the table, unless that has been done.
-    fn load() -> impl Future<Output = Result<&'static Self, Unloaded>>;
+    fn load() -> impl Future<Output = Result<&'static Self, LoadFailed>>;
 
     /// The table, if it was loaded in advance. It is then part of the first frame.
     fn preloaded() -> Option<&'static Self> {
@@ -48,7 +48,7 @@ pub fn Part<T: Lazy = Tools>(props: &Props<T>) -> Html {
     }
     match *loaded {
         Some(Ok(tools)) => props.content.emit(tools),
-        Some(Err(Unloaded)) => el("p")
+        Some(Err(LoadFailed)) => el("p")
             .class("loading")
             .set("role", "alert")
             .text("This part did not load. Check your connection. ")

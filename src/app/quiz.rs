@@ -18,7 +18,7 @@ const LETTERS: [&str; MAX_OPTIONS] = ["A", "B", "C", "D"];
 
 /// A question and its lesson.
 #[derive(PartialEq)]
-pub(crate) struct Asked {
+pub(crate) struct QuizQuestion {
     pub slug: String,
     pub question: Question,
     /// Whether an instructor wrote the options. If so, they may refer to one another, as "None of
@@ -36,7 +36,7 @@ pub(crate) enum Setting {
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     /// The questions to ask; never empty.
-    pub questions: Rc<[Asked]>,
+    pub questions: Rc<[QuizQuestion]>,
     pub setting: Setting,
     /// Called when the learner has finished or skipped the rest, with the ids of the questions that
     /// they got right on the second try.
@@ -68,7 +68,7 @@ impl Component for Quiz {
 
     fn create(ctx: &Context<Self>) -> Self {
         let random_order = || (js_sys::Math::random() * 1e6) as usize;
-        let arrange = |entry: &Asked| match ctx.props().setting {
+        let arrange = |entry: &QuizQuestion| match ctx.props().setting {
             Setting::Review if entry.is_edited => {
                 reordered_with_care(&entry.question, random_order())
             }

@@ -5,11 +5,11 @@ use faultline_storage::{Store, recovery};
 
 use super::storage::{self, Local};
 use super::{LetterKeys, theme};
-use crate::content::{Unloaded, course};
+use crate::content::{LoadFailed, course};
 use crate::lazy::lazy;
 
 lazy! { recovery:
-    fn load() -> Result<fn(), Unloaded> {
+    fn load() -> Result<fn(), LoadFailed> {
         Ok(|| storage::report(recovery::recover(&Local, course(), is_setting)))
     }
 }

@@ -66,7 +66,7 @@ pub(crate) fn solution(slug: &str, id: &str) -> Option<String> {
 }
 
 /// A result in words.
-pub(crate) fn standing(result: Option<&GoalResult>) -> String {
+pub(crate) fn describe(result: Option<&GoalResult>) -> String {
     match result {
         Some(GoalResult::Solved { moves: 0, .. }) => "Solved".to_owned(),
         Some(GoalResult::Solved { moves, .. }) => format!("Solved in {}", moves_text(*moves)),

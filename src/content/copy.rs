@@ -9,7 +9,7 @@ use faultline_curriculum::outline::Outline;
 use faultline_curriculum::roadmap::MainPart;
 use faultline_sharing::Address;
 
-use super::{Loaded, OpenError, Unloaded};
+use super::{LoadFailed, Loaded, OpenError};
 use crate::app::dom;
 use crate::lazy::lazy;
 
@@ -61,7 +61,7 @@ pub fn within(address: String) -> String {
 type Opening = Pin<Box<dyn Future<Output = Result<Loaded, OpenError>>>>;
 
 lazy! { lesson_copy:
-    fn opener() -> Result<fn(Address) -> Opening, Unloaded> {
+    fn opener() -> Result<fn(Address) -> Opening, LoadFailed> {
         Ok(|address| Box::pin(crate::editor::linked::open(address)))
     }
 }

@@ -8,7 +8,7 @@ use std::cell::Cell;
 
 use faultline_systems::sharding::on_demand;
 
-use super::Unloaded;
+use super::LoadFailed;
 use crate::lazy::lazy;
 
 /// The system's name, as a literal because referring to the system would link its code into every
@@ -23,25 +23,25 @@ thread_local! {
 }
 
 lazy! { known_hashes:
-    pub fn load() -> Result<(), Unloaded> {
+    pub fn load() -> Result<(), LoadFailed> {
         on_demand::install();
         Ok(())
     }
 }
 
 /// Puts the loading off, unless something that can change a run has loaded already.
-pub async fn defer() -> Result<(), Unloaded> {
+pub async fn defer() -> Result<(), LoadFailed> {
     IS_DEFERRED.set(true);
     load_if_due().await
 }
 
 /// Loads the part if a lesson has deferred it, and keeps later lessons from doing so.
-pub async fn stop_deferring() -> Result<(), Unloaded> {
+pub async fn stop_deferring() -> Result<(), LoadFailed> {
     MAY_DEFER.set(false);
     load_if_due().await
 }
 
-async fn load_if_due() -> Result<(), Unloaded> {
+async fn load_if_due() -> Result<(), LoadFailed> {
     if IS_DEFERRED.get() && !MAY_DEFER.get() {
         load().await?;
     }

@@ -12,10 +12,10 @@ use faultline_sharing::Address;
 use faultline_systems::code::CodeSpec;
 use faultline_systems::{Playground, Scenario, SystemInfo};
 
-use super::{Unloaded, fetch, systems};
+use super::{LoadFailed, fetch, systems};
 use crate::lazy::lazy;
 
-type Loading = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, Unloaded>>>>;
+type Loading = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, LoadFailed>>>>;
 
 /// The entry points of the lazily loaded link decoders.
 pub struct Reader {
@@ -27,13 +27,13 @@ pub struct Reader {
     pub standalone: fn(&Run, &SystemInfo) -> Lesson,
 }
 
-pub async fn load() -> Result<Reader, Unloaded> {
+pub async fn load() -> Result<Reader, LoadFailed> {
     super::hashes::stop_deferring().await?;
     load_reader().await
 }
 
 lazy! { link:
-    fn load_reader() -> Result<Reader, Unloaded> {
+    fn load_reader() -> Result<Reader, LoadFailed> {
         Ok(Reader {
             read,
             feedback: Feedback::from_link,
@@ -47,7 +47,7 @@ lazy! { link:
 
 /// Adds the playground's programs to a system. They are fetched from the course's files, so that a
 /// site without solutions can leave scenarios out.
-async fn with_programs(system: &'static SystemInfo) -> Result<&'static SystemInfo, Unloaded> {
+async fn with_programs(system: &'static SystemInfo) -> Result<&'static SystemInfo, LoadFailed> {
     // Cached because a system is `'static` and never freed, and a story's preview reopens often.
     static CACHE: Mutex<Vec<&SystemInfo>> = Mutex::new(Vec::new());
     let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use crate::app::el::{El, button_of, el};
 use crate::app::{dom, warm_up};
-use crate::content::{Unloaded, load_system};
+use crate::content::{LoadFailed, load_system};
 use crate::lazy::lazy;
 use crate::workspace::intent::{Intent, Selected, Workspace};
 use crate::workspace::player::Player;
@@ -25,7 +25,7 @@ use crate::workspace::watch::ScreenWatch;
 const MECHANISM: usize = 1;
 
 lazy! { tour_answers:
-    fn load_answerer() -> Result<Answerer, Unloaded> {
+    fn load_answerer() -> Result<Answerer, LoadFailed> {
         Ok(answer)
     }
 }

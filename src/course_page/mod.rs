@@ -28,7 +28,7 @@ use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
 use crate::app::outline;
 use crate::app::part::Part;
-use crate::content::{self, LessonEntry, Unloaded};
+use crate::content::{self, LessonEntry, LoadFailed};
 use crate::lazy::lazy;
 use crate::lesson_page::node_test::SLUG;
 use crate::lesson_page::tools::Tools;
@@ -40,10 +40,10 @@ pub use sections::Section;
 /// Makes the page of an address.
 pub type Page = fn(&Site, &Address) -> Html;
 
-type Loading = Pin<Box<dyn Future<Output = Result<Page, Unloaded>>>>;
+type Loading = Pin<Box<dyn Future<Output = Result<Page, LoadFailed>>>>;
 
 lazy! { course_page:
-    fn loader() -> Result<fn() -> Loading, Unloaded> {
+    fn loader() -> Result<fn() -> Loading, LoadFailed> {
         // Wait for the outline too, so that the lessons do not shift when it arrives.
         Ok(|| Box::pin(async { outline::load().await.map(|_| page as Page) }))
     }
@@ -53,7 +53,7 @@ lazy! { course_page:
 ///
 /// # Errors
 /// They did not load.
-pub async fn load() -> Result<Page, Unloaded> {
+pub async fn load() -> Result<Page, LoadFailed> {
     loader().await?().await
 }
 

@@ -20,8 +20,8 @@ pub fn workspace(site: &Site) -> Option<Html> {
 
 /// The tester is a custom element, which `static/test/page.js` defines.
 pub fn tester(site: &Site, main: El) -> El {
-    if site.room {
-        site.on_project.emit(false);
+    if site.is_presenting {
+        site.on_present.emit(false);
     }
     let waiting = "Loading the tester\u{2026} If this takes long, check your connection and \
                    reload the page.";

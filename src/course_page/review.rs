@@ -16,10 +16,10 @@ use yew::prelude::*;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el, refused};
 use crate::app::outline;
-use crate::app::quiz::{Asked, Quiz, Setting};
+use crate::app::quiz::{Quiz, QuizQuestion, Setting};
 use crate::app::results;
 use crate::app::storage::Local;
-use crate::content::{LessonEntry, Unloaded};
+use crate::content::{LessonEntry, LoadFailed};
 use crate::lazy::lazy;
 
 /// The most questions in one sitting.
@@ -39,7 +39,7 @@ pub struct Reviewer {
 }
 
 lazy! { review:
-    pub fn load() -> Result<Reviewer, Unloaded> {
+    pub fn load() -> Result<Reviewer, LoadFailed> {
         Ok(Reviewer {
             read: || Review::new(outline::of_course(), &results::of).with_copies(outline::of_course(), &results::of, &Local),
             note_miss: |slug, step| results::note_miss_in_copy(slug, &missed::question_of(step)),
@@ -57,7 +57,7 @@ struct Props {
 #[component]
 fn Section(props: &Props) -> Html {
     let review = &props.review;
-    let questions_state = use_state(|| None::<Result<Rc<[Asked]>, Unloaded>>);
+    let questions_state = use_state(|| None::<Result<Rc<[QuizQuestion]>, LoadFailed>>);
     let content: Html = match &*questions_state {
         Some(Ok(questions)) if !questions.is_empty() => {
             let questions_state = questions_state.clone();
@@ -70,7 +70,7 @@ fn Section(props: &Props) -> Html {
             html! { <Quiz questions={questions.clone()} setting={Setting::Review} {on_end} /> }
         }
         other => {
-            let failure = matches!(other, Some(Err(Unloaded))).then(|| {
+            let failure = matches!(other, Some(Err(LoadFailed))).then(|| {
                 refused("The questions did not load. Check your connection and try again.".into())
             });
             let questions_state = questions_state.clone();
@@ -128,7 +128,7 @@ fn offers(review: &Review<'static>, on_begin: Callback<MouseEvent>) -> El {
             let link = el("a")
                 .set("href", Address::of_step(&lesson.slug, &goal.id))
                 .text(goal.title.as_str());
-            let summary = results::standing(Some(result));
+            let summary = results::describe(Some(result));
             el("li").child(link).child(
                 el("span")
                     .class("muted")
@@ -147,8 +147,8 @@ fn offers(review: &Review<'static>, on_begin: Callback<MouseEvent>) -> El {
 }
 
 /// Loads the questions for one sitting.
-async fn questions(review: &Review<'static>) -> Result<Rc<[Asked]>, Unloaded> {
-    let entry = |(lesson, question): &(&'static LessonOutline, Question)| Asked {
+async fn questions(review: &Review<'static>) -> Result<Rc<[QuizQuestion]>, LoadFailed> {
+    let entry = |(lesson, question): &(&'static LessonOutline, Question)| QuizQuestion {
         slug: lesson.slug.clone(),
         question: question.clone(),
         is_edited: true,

@@ -14,7 +14,7 @@ use yew::prelude::*;
 use crate::app::Site;
 use crate::app::el::el;
 use crate::app::part::{Lazy, Part};
-use crate::content::{LessonEntry, Unloaded, load_style};
+use crate::content::{LessonEntry, LoadFailed, load_style};
 use crate::lazy::lazy;
 use playgrounds::Playgrounds;
 use practice::Topics;
@@ -61,7 +61,7 @@ impl Section {
 struct Pages(fn(Section, Site) -> Html);
 
 lazy! { sections:
-    fn load() -> Result<&'static Pages, Unloaded> {
+    fn load() -> Result<&'static Pages, LoadFailed> {
         Ok(&Pages(|section, site| match section {
             Section::Practice => html! { <Topics {site} /> },
             Section::Playgrounds => html! { <Playgrounds theme={site.theme} /> },
@@ -72,7 +72,7 @@ lazy! { sections:
 }
 
 impl Lazy for Pages {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         let (pages, style) = join(load(), load_style("sections/style.css")).await;
         style.and(pages)
     }

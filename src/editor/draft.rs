@@ -20,8 +20,9 @@ const UNREADABLE: &str =
 const FORKED: &str = "This copy was changed in another tab too, so both versions have been kept. \
     You will find them under Copies.";
 const LEGACY_STORIES: &str = "The stories that you wrote here before are under Copies.";
-const PUBLISHED_EDITS_WITHHELD: &str = "This site publishes an edited version of the lesson, and the editor starts \
-    from the original. To change the published version, open its file under Copies.";
+const PUBLISHED_EDITS_WITHHELD: &str = "This site publishes an edited version of the lesson, and \
+    the editor starts from the original. To change the published version, open its file under \
+    Copies.";
 
 thread_local! {
     /// Edits that the browser refused to save, kept in memory until the page is closed. This is

@@ -13,7 +13,7 @@ use super::source::Source;
 use crate::app::storage::Local;
 use crate::app::{dom, outline};
 use crate::content::copy::{self, OpenCopy};
-use crate::content::{LessonRef, Loaded, OpenError, Whole, link};
+use crate::content::{FullLesson, LessonRef, Loaded, OpenError, link};
 use crate::lesson_page::tab_storage;
 
 /// Storage key for the file of the copy that this tab was last asked to present.
@@ -59,7 +59,7 @@ fn prepare_qr_code() -> Option<()> {
 }
 
 /// Has the page use a copy's goals, questions, tests and incident.
-pub(super) fn install(copy: &LessonCopy, code: &str) -> Whole {
+pub(super) fn install(copy: &LessonCopy, code: &str) -> FullLesson {
     let slug = &copy.lesson.slug;
     let mut outline = outline::of_course().clone();
     if let Some(entry) = outline

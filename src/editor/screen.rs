@@ -15,7 +15,7 @@ use super::source::Source;
 use super::{copies, linked, share};
 use crate::app::el::el;
 use crate::app::{Site, dom, header, opening, splash};
-use crate::content::Unloaded;
+use crate::content::LoadFailed;
 use crate::workspace::download::File;
 
 const TITLE: &str = "Edit a copy";
@@ -34,7 +34,7 @@ pub struct Screen {
 
 enum Closed {
     Loading,
-    Unloaded,
+    LoadFailed,
     NoLesson,
 }
 
@@ -70,7 +70,7 @@ pub enum Column {
 }
 
 pub enum Msg {
-    Loaded(Result<Option<Rc<Source>>, Unloaded>),
+    Loaded(Result<Option<Rc<Source>>, LoadFailed>),
     Retry,
     /// A change, and the id of the element to focus after it.
     Edit(Box<dyn FnOnce(&mut Editor)>, Option<String>),
@@ -132,7 +132,7 @@ impl Component for Screen {
         match (msg, &mut self.open) {
             (Msg::Retry, open) => {
                 *open = Err(Closed::Loading);
-                site.on_project.emit(false);
+                site.on_present.emit(false);
                 let (slug, system) = slug_and_system(address);
                 let loaded = async move { Source::load(&slug, &system).await };
                 let loaded = async { Msg::Loaded(loaded.await.map(|source| source.map(Rc::new))) };
@@ -140,7 +140,7 @@ impl Component for Screen {
             }
             (Msg::Loaded(Ok(Some(source))), open) => *open = Ok(Open::new(ctx, source)),
             (Msg::Loaded(Ok(None)), open) => *open = Err(Closed::NoLesson),
-            (Msg::Loaded(Err(Unloaded)), open) => *open = Err(Closed::Unloaded),
+            (Msg::Loaded(Err(LoadFailed)), open) => *open = Err(Closed::LoadFailed),
             (msg, Ok(open)) => open.update(site, msg),
             (_, Err(_)) => return false,
         }
@@ -150,7 +150,7 @@ impl Component for Screen {
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         if let Ok(open) = &mut self.open {
             open.preview
-                .attach(ctx.link(), ctx.props().site.choice.name());
+                .attach(ctx.link(), ctx.props().site.theme_choice.name());
             if let Some(id) = open.focus.take() {
                 unfold(&id);
                 dom::focus(&id);
@@ -165,7 +165,9 @@ impl Component for Screen {
         match &self.open {
             Ok(open) => open.view(site, link),
             Err(Closed::Loading) => opening::loading(site, TITLE),
-            Err(Closed::Unloaded) => opening::unloaded(site, TITLE, link.callback(|_| Msg::Retry)),
+            Err(Closed::LoadFailed) => {
+                opening::load_failed(site, TITLE, link.callback(|_| Msg::Retry))
+            }
             Err(Closed::NoLesson) => {
                 let main = el("main").id("main").class("sorry").children([
                     el("h1").text("There is nothing to edit here"),
@@ -360,7 +362,7 @@ impl Open {
         if let Ok(address) = self.editor().edits().to_address() {
             linked::remember(self.editor().edits());
             dom::enter_full_screen();
-            site.on_project.emit(true);
+            site.on_present.emit(true);
             let step = self.editor().resumed_step();
             let step = step.map(|(_, step)| format!("&step={}", step.id));
             dom::go(&format!("{address}{}", step.unwrap_or_default()));

@@ -9,8 +9,8 @@ use faultline_run::Run;
 use faultline_systems::SystemInfo;
 
 use crate::content::{
-    LessonEntry, LessonRef, Unloaded, course, fetch_bytes, fetch_published, link, load_system,
-    systems, whole,
+    LessonEntry, LessonRef, LoadFailed, course, fetch_bytes, fetch_published, link,
+    load_full_lesson, load_system, systems,
 };
 
 /// A lesson as its author wrote it.
@@ -28,7 +28,7 @@ pub struct Source {
 impl Source {
     /// Loads the lesson with this slug, or else the playground of `system`; `None` if the site has
     /// neither.
-    pub async fn load(slug: &str, system: &str) -> Result<Option<Self>, Unloaded> {
+    pub async fn load(slug: &str, system: &str) -> Result<Option<Self>, LoadFailed> {
         let reader = link::load().await?;
         if let Some(LessonEntry(entry)) = LessonEntry::find(slug) {
             return Self::of_lesson(entry).await.map(Some);
@@ -53,8 +53,8 @@ impl Source {
         }))
     }
 
-    async fn of_lesson(entry: &Lesson) -> Result<Self, Unloaded> {
-        let (LessonRef(lesson), extras) = whole(entry).await?;
+    async fn of_lesson(entry: &Lesson) -> Result<Self, LoadFailed> {
+        let (LessonRef(lesson), extras) = load_full_lesson(entry).await?;
         let system = load_system(&lesson.opening.system).await?;
         let mut stem = entry.slug.clone();
         let mut published = None;
@@ -80,7 +80,7 @@ impl Source {
         if lesson.steps.iter().any(|step| step.by_code) {
             let json = fetch_bytes(&format!("{stem}.tests.json")).await?;
             let suites: Vec<Suite> =
-                serde_json::from_slice(&json).map_err(|_| Unloaded::announced())?;
+                serde_json::from_slice(&json).map_err(|_| LoadFailed::announced())?;
             lesson.suites = suites.into();
         }
         let material = material(lesson, &extras, goals, questions, incident);

@@ -12,11 +12,11 @@ use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
 use super::files::bytes_of;
-use crate::content::{Unloaded, course};
+use crate::content::{LoadFailed, course};
 use crate::lazy::lazy;
 use crate::workspace::download;
 
-const UNLOADED: &str = "the import and export tools did not load; check your connection";
+const LOAD_FAILED: &str = "the import and export tools did not load; check your connection";
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
 /// A file's name and its bytes.
@@ -30,14 +30,14 @@ struct Part {
 }
 
 lazy! { story_folder:
-    fn load() -> Result<Part, Unloaded> {
+    fn load() -> Result<Part, LoadFailed> {
         Ok(Part { write, read: |picked| Story::with_lesson_from_archive(picked, course()) })
     }
 }
 
 /// Downloads the lesson folder of a story, and returns the file's name.
 pub async fn export(story: Story, wording: Wording, base: &Lesson) -> Result<String, String> {
-    let part = load().await.map_err(|_| UNLOADED)?;
+    let part = load().await.map_err(|_| LOAD_FAILED)?;
     let bytes = (part.write)(&story, &wording, base).map_err(|why| why.to_string())?;
     let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(&bytes[..])));
     let name = format!("{}.zip", story.slug());
@@ -54,7 +54,7 @@ pub async fn import(files: Vec<File>) -> ImportResult {
     for file in files {
         picked.push((file.name(), bytes_of(&file, MAX_ARCHIVE_BYTES).await?));
     }
-    let part = load().await.map_err(|_| UNLOADED)?;
+    let part = load().await.map_err(|_| LOAD_FAILED)?;
     (part.read)(&picked)
 }
 

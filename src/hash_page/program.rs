@@ -257,7 +257,7 @@ impl Screen {
     fn progress(&self) -> Option<El> {
         let (label, done) = match (self.playground.progress()?, self.runner.loading) {
             (_, Some(Loading::AwaitsBuild)) => (AWAITS_BUILD, 0.0),
-            (_, Some(Loading::Arrived(share))) => ("Loading Python", share),
+            (_, Some(Loading::Downloading(share))) => ("Loading Python", share),
             (done, None) => ("Hashing", done),
         };
         let bar = el("progress")

@@ -6,16 +6,16 @@ use faultline_hashes::Playground;
 use yew::Callback;
 
 use crate::app::dom;
-use crate::workspace::code::wire::{self, Heard, Loading, Wire};
+use crate::workspace::code::wire::{self, Loading, WorkerConnection, WorkerEvent};
 
 /// How long to wait for a running batch before restarting is worthwhile. A fresh worker takes about
 /// this long to start.
 const RESTART_AFTER_MS: f64 = 700.0;
 
-pub type Report = Heard<Result<HashedBatch, String>>;
+pub type Report = WorkerEvent<Result<HashedBatch, String>>;
 
 pub struct Runner {
-    wire: Option<Wire>,
+    wire: Option<WorkerConnection>,
     on_report: Callback<Report>,
     /// When the last batch was sent.
     sent_ms: f64,
@@ -51,24 +51,24 @@ impl Runner {
             self.sent_ms = dom::clock_ms();
             match self.connect() {
                 Some(wire) => _ = wire.send_as("batch", &batch),
-                None => playground.engine_failed(0, wire::lost().to_owned()),
+                None => playground.engine_failed(0, wire::start_error().to_owned()),
             }
         }
     }
 
     /// Whether a restart is likely to be quicker than waiting for the running batch.
     pub fn is_stuck(&self) -> bool {
-        self.wire.as_ref().is_some_and(Wire::is_busy)
+        self.wire.as_ref().is_some_and(WorkerConnection::is_busy)
             && dom::clock_ms() - self.sent_ms > RESTART_AFTER_MS
     }
 
     pub fn handle_report(&mut self, report: Report, playground: &mut Playground) {
         match report {
-            Heard::Loading(loading) => self.loading = loading,
-            Heard::Done(_) => {}
-            Heard::EngineReply(_, Ok(response)) => playground.receive(&response),
-            Heard::EngineReply(_, Err(message)) => playground.engine_failed(0, message),
-            Heard::Failed(failure) => {
+            WorkerEvent::Loading(loading) => self.loading = loading,
+            WorkerEvent::Progress(_) => {}
+            WorkerEvent::EngineReply(_, Ok(response)) => playground.receive(&response),
+            WorkerEvent::EngineReply(_, Err(message)) => playground.engine_failed(0, message),
+            WorkerEvent::Failed(failure) => {
                 self.wire = None;
                 self.loading = None;
                 playground.engine_failed(failure.line, failure.message);
@@ -76,10 +76,10 @@ impl Runner {
         }
     }
 
-    fn connect(&mut self) -> Option<&mut Wire> {
+    fn connect(&mut self) -> Option<&mut WorkerConnection> {
         if self.wire.is_none() {
             let on_report = self.on_report.clone();
-            self.wire = Wire::with_python(move |report| on_report.emit(report));
+            self.wire = WorkerConnection::with_python(move |report| on_report.emit(report));
         }
         self.wire.as_mut()
     }

@@ -186,7 +186,7 @@ impl Component for Screen {
             .child(self.sentence())
             .child(self.scoreboard());
         el("div")
-            .class_if("hashes", site.room, "projected")
+            .class_if("hashes", site.is_presenting, "projected")
             .child(self.top(site))
             .child(main)
             .child_some(self.modal.map(|modal| self.dialog(modal, site)))

@@ -41,7 +41,7 @@ impl Screen {
         };
         let link_to = |slug: &str| el("a").set("href", Address::lesson(slug).to_string());
         let related = lessons().map(|lesson| link_to(&lesson.slug).text(lesson.title.as_str()));
-        let present = if site.room {
+        let present = if site.is_presenting {
             "Leave presenter mode (F)"
         } else {
             "Presenter mode (F)"
@@ -100,16 +100,16 @@ pub fn listen_for_keys(link: Scope<Screen>) -> EventListener {
 }
 
 pub fn toggle_presenting(site: &Site) {
-    if !site.room {
+    if !site.is_presenting {
         dom::enter_full_screen();
     }
-    site.on_project.emit(!site.room);
+    site.on_present.emit(!site.is_presenting);
 }
 
 pub fn escape(site: &Site) {
     if menu::is_open() {
         menu::close();
     } else {
-        site.on_project.emit(false);
+        site.on_present.emit(false);
     }
 }

@@ -129,7 +129,7 @@ fn goal(end: &Completion, goal: &GoalOutline) -> El {
             Some(address) => link(address.to_owned()).set("title", "Open your solution"),
             None => el("span"),
         };
-        text.class("muted").text(results::standing(Some(result)))
+        text.class("muted").text(results::describe(Some(result)))
     };
     el("p")
         .class("goal-result")

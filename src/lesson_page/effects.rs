@@ -190,7 +190,7 @@ impl LessonPage {
             }),
 
             Effect::NextTheme => site.on_theme.emit(()),
-            Effect::Present(is_presenting) => site.on_project.emit(is_presenting),
+            Effect::Present(is_presenting) => site.on_present.emit(is_presenting),
             Effect::EnterFullScreen => dom::enter_full_screen(),
             Effect::OpenSpeakerView => {
                 if self.speaker.open() {

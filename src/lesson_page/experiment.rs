@@ -13,7 +13,7 @@ use super::playground::Playground;
 use super::view::PageView;
 use crate::app::el::{El, button_of, el};
 use crate::app::part::Lazy as _;
-use crate::content::Unloaded;
+use crate::content::LoadFailed;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::slider::{self, Slider};
 
@@ -21,7 +21,7 @@ const SLIDER_ID: &str = "step-slider";
 const FIELD_ID: &str = "step-value";
 /// The most slider stops that have room for labels.
 const TICKS_MAX: usize = 10;
-const UNLOADED: &str = "The value could not be set. Check your connection and try again.";
+const LOAD_FAILED: &str = "The value could not be set. Check your connection and try again.";
 
 impl PageView<'_> {
     /// The sentence on the current result, and the progress of the next result. The live region
@@ -144,7 +144,7 @@ fn set_typed(workspace: &Workspace, control: &StepControl, text: String) {
     spawn_local(async move {
         let intent = match Playground::load().await {
             Ok(parts) => (parts.set_typed)(&control, &text),
-            Err(Unloaded) => Intent::Refuse(UNLOADED.to_owned()),
+            Err(LoadFailed) => Intent::Refuse(LOAD_FAILED.to_owned()),
         };
         if workspace.player.read(Session::step_index) == step {
             workspace.intend(intent);

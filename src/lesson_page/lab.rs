@@ -8,11 +8,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
 use crate::app::dom;
-use crate::content::Unloaded;
+use crate::content::LoadFailed;
 use crate::lazy::lazy;
 
 lazy! { live_lab:
-    fn load() -> Result<fn(Event), Unloaded> {
+    fn load() -> Result<fn(Event), LoadFailed> {
         Ok(|question| spawn_local(answers::reply(question)))
     }
 }

@@ -15,7 +15,7 @@ pub fn more(site: &Site, groups: impl IntoIterator<Item = El>) -> El {
     let links = || group(dom::site_name(), ENTRIES.map(header::link)).class("site-group");
     let groups = el("div")
         .class("menu-groups")
-        .child_some((!site.room).then(links))
+        .child_some((!site.is_presenting).then(links))
         .children(groups);
     el("details")
         .class("menu")
@@ -26,7 +26,7 @@ pub fn more(site: &Site, groups: impl IntoIterator<Item = El>) -> El {
 
 /// The item that goes on to the next theme.
 pub fn theme(site: &Site) -> El {
-    button_of("", format!("Theme: {}", site.choice.name()))
+    button_of("", format!("Theme: {}", site.theme_choice.name()))
         .id("theme")
         .on_click(site.on_theme.reform(|_| ()))
 }

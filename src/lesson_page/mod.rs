@@ -66,7 +66,7 @@ use yew::prelude::*;
 
 use crate::app::part::Lazy as _;
 use crate::app::{Site, dom, error_pages, journey, opening, splash, warm_up};
-use crate::content::{LessonEntry, LessonRef, OpenError, Whole, open};
+use crate::content::{FullLesson, LessonEntry, LessonRef, OpenError, open};
 use crate::sweep::StagedChart;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::keys;
@@ -161,13 +161,13 @@ pub enum Unopened {
     /// The lesson is still loading.
     Loading,
     /// A part of it did not load.
-    Unloaded,
+    LoadFailed,
     /// Its run cannot be shown; holds the reason, and the error pages that explain it.
     Broken(OpenError, &'static error_pages::Pages),
 }
 
 /// A lesson, a session of its run, and the saved runs to check on replay.
-type LessonRun = (Whole, Session, Vec<SavedRun>);
+type LessonRun = (FullLesson, Session, Vec<SavedRun>);
 
 /// The result of opening a lesson: its run and, if that opens in the studio, the studio's
 /// constructor.
@@ -207,7 +207,7 @@ async fn opened(lesson: LessonEntry, address: Address, is_converted: bool) -> Op
             }
             warm_up::stage(session).await;
             if is_studio(lesson_ref, session, &address) {
-                let start = studio::load().await.map_err(|_| Unopened::Unloaded)?;
+                let start = studio::load().await.map_err(|_| Unopened::LoadFailed)?;
                 return Ok((opened, Some(start)));
             }
             if !lesson.is_in_course() {
@@ -216,9 +216,11 @@ async fn opened(lesson: LessonEntry, address: Address, is_converted: bool) -> Op
             }
             Ok((opened, None))
         }
-        Err(OpenError::Unloaded) => Err(Unopened::Unloaded),
+        Err(OpenError::LoadFailed) => Err(Unopened::LoadFailed),
         Err(why) => {
-            let pages = error_pages::load().await.map_err(|_| Unopened::Unloaded)?;
+            let pages = error_pages::load()
+                .await
+                .map_err(|_| Unopened::LoadFailed)?;
             Err(Unopened::Broken(why, pages))
         }
     }
@@ -379,8 +381,8 @@ impl Component for LessonPage {
             Msg::CodeTools(tools) => {
                 self.code_tools = tools.or(self.code_tools);
                 if tools.is_none() {
-                    let words = "The code runner did not load. Check your connection.";
-                    ctx.props().site.on_notice.emit(words.to_owned());
+                    let notice = "The code runner did not load. Check your connection.";
+                    ctx.props().site.on_notice.emit(notice.to_owned());
                 }
                 return self.send(ctx, Message::RecorderLoaded);
             }
@@ -436,18 +438,18 @@ impl Component for LessonPage {
         splash::dismiss();
         let Props { site, lesson, .. } = ctx.props();
         let loading = || opening::loading(site, &lesson.0.title);
-        let unloaded = || {
+        let load_failed = || {
             let retry = ctx.link().callback(|_| Msg::Retry);
-            opening::unloaded(site, &lesson.0.title, retry)
+            opening::load_failed(site, &lesson.0.title, retry)
         };
         match &self.lesson {
             Ok(open) => match &*open.state.borrow() {
                 state if state.awaits_console() => loading(),
-                state if state.lacks_console() => unloaded(),
+                state if state.lacks_console() => load_failed(),
                 state => PageView::new(self, ctx, state, self.workspace(ctx, open)).page(),
             },
             Err(Unopened::Loading) => loading(),
-            Err(Unopened::Unloaded) => unloaded(),
+            Err(Unopened::LoadFailed) => load_failed(),
             Err(Unopened::Broken(why, pages)) => (pages.broken_link)(site, *lesson, why),
         }
     }
@@ -502,7 +504,7 @@ impl LessonPage {
             address: address.clone(),
             fragment: self.address_bar.take_opening(),
             has_read_still: interim::has_read_still(),
-            is_presenting: site.room,
+            is_presenting: site.is_presenting,
             shows_tools: panel::shows_tools(),
             has_room_for_column: column::fits_beside_stage(),
             pinned_panel: panel::pinned(),

@@ -26,7 +26,7 @@ use super::view::LoadedActivity;
 use super::{Guest, LessonPage};
 use crate::app::part::Lazy;
 use crate::app::{Site, dom, opening};
-use crate::content::{LessonEntry, LessonRef, Unloaded};
+use crate::content::{LessonEntry, LessonRef, LoadFailed};
 use crate::lazy::lazy;
 use activity::TestActivity;
 use bridge::Bridge;
@@ -43,13 +43,13 @@ pub struct Stepping {
 }
 
 lazy! { node_test:
-    fn load() -> Result<&'static Stepping, Unloaded> {
+    fn load() -> Result<&'static Stepping, LoadFailed> {
         Ok(&Stepping { page: |site| html! { <Page site={site.clone()} /> } })
     }
 }
 
 impl Lazy for Stepping {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         load().await
     }
 }

@@ -15,7 +15,7 @@ use super::scenarios::{question_list, scenario_bar};
 use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::app::part::Lazy;
-use crate::content::{Unloaded, systems};
+use crate::content::{LoadFailed, systems};
 use crate::lazy::lazy;
 use crate::workspace::faults::has_python_nodes;
 use crate::workspace::intent::{Intent, Workspace};
@@ -37,7 +37,7 @@ pub struct Playground {
 }
 
 lazy! { playground:
-    fn load() -> Result<&'static Playground, Unloaded> {
+    fn load() -> Result<&'static Playground, LoadFailed> {
         Ok(&Playground {
             systems: system_list,
             toolbar,
@@ -52,7 +52,7 @@ lazy! { playground:
 static LOADED: OnceLock<&Playground> = OnceLock::new();
 
 impl Lazy for Playground {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         load().await.map(|parts| *LOADED.get_or_init(|| parts))
     }
 

@@ -14,7 +14,7 @@ use yew::prelude::*;
 use crate::app::el::{El, el};
 use crate::app::part::{Lazy, Part};
 use crate::app::{Site, dom};
-use crate::content::{Unloaded, load_style};
+use crate::content::{LoadFailed, load_style};
 use crate::lazy::lazy;
 
 /// The file with every lesson's kinds of problem.
@@ -27,13 +27,13 @@ pub static TOPICS: OnceLock<Vec<Topic>> = OnceLock::new();
 struct Problems(fn(Site, String) -> Html);
 
 lazy! { practice:
-    fn load() -> Result<&'static Problems, Unloaded> {
+    fn load() -> Result<&'static Problems, LoadFailed> {
         Ok(&Problems(|site, fragment| html! { <page::Page {site} {fragment} /> }))
     }
 }
 
 impl Lazy for Problems {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         let (problems, style) = join(load(), load_style("practice/style.css")).await;
         style.and(problems)
     }

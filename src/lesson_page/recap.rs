@@ -27,9 +27,9 @@ use crate::app::el::{El, button_of, el};
 use crate::app::journey::ChosenPath;
 use crate::app::outline::{self, outline};
 use crate::app::prose::blocks;
-use crate::app::quiz::{Asked, Quiz, Setting};
+use crate::app::quiz::{Quiz, QuizQuestion, Setting};
 use crate::app::{dom, journey, next_path, results};
-use crate::content::{LessonEntry, LessonRef, Unloaded, copy, roadmap};
+use crate::content::{LessonEntry, LessonRef, LoadFailed, copy, roadmap};
 use crate::workspace::keys::Press;
 use pages::Pages;
 
@@ -83,8 +83,8 @@ pub(super) fn for_presenter(props: &Props) -> El {
         el("li").child(link(Address::of_step(slug, &goal.id)).text(goal.title.clone()))
     };
     let outline = outline();
-    let known = outline.lesson(slug).into_iter();
-    let goals = known.flat_map(|entry| goals_so_far(&props.lesson.0, entry, props.main_part));
+    let outlines = outline.lesson(slug).into_iter();
+    let goals = outlines.flat_map(|entry| goals_so_far(&props.lesson.0, entry, props.main_part));
     let goals: Vec<El> = goals.map(goal).collect();
     let goals = (!goals.is_empty()).then(|| {
         el("section")
@@ -105,11 +105,11 @@ pub(super) fn for_presenter(props: &Props) -> El {
 /// The questions come first, because the recap would give their answers away.
 enum Phase {
     Loading,
-    Asking(Rc<[Asked]>),
+    Asking(Rc<[QuizQuestion]>),
     /// With the ids of the questions that were just answered on a second try.
     Recap(Vec<String>),
     /// The questions failed to load, so the recap is shown instead.
-    Unloaded,
+    LoadFailed,
 }
 
 #[component]
@@ -126,7 +126,7 @@ fn Ending(props: &Props) -> Html {
             setter.set(
                 load(&slug, main_part, always_asks)
                     .await
-                    .unwrap_or(Phase::Unloaded),
+                    .unwrap_or(Phase::LoadFailed),
             );
         });
     });
@@ -154,9 +154,9 @@ fn Ending(props: &Props) -> Html {
                 .into();
         }
         Phase::Recap(corrected) => corrected,
-        Phase::Unloaded => &[],
+        Phase::LoadFailed => &[],
     };
-    let failure = matches!(*phase, Phase::Unloaded).then(|| {
+    let failure = matches!(*phase, Phase::LoadFailed).then(|| {
         el("p")
             .set("role", "alert")
             .text("The questions did not load. Check your connection. ")
@@ -197,7 +197,7 @@ async fn load(
     slug: &str,
     main_part: Option<MainPart>,
     always_asks: bool,
-) -> Result<Phase, Unloaded> {
+) -> Result<Phase, LoadFailed> {
     let outline = outline::load().await?;
     let Some(lesson) = outline.lesson(slug) else {
         return Ok(Phase::Recap(Vec::new()));

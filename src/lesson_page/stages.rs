@@ -106,7 +106,7 @@ impl Stages {
                 .map(|(stage, first)| Some(StageWatch::new(workspace, stage, first)));
         }
         for watch in self.canvases.iter().flatten() {
-            watch.look(workspace);
+            watch.sync(workspace);
         }
         self.observers.get_or_insert_with(|| {
             let on_resize = on_resize();

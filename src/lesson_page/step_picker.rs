@@ -158,7 +158,7 @@ fn Challenges(
 fn goal_status(slug: &str, id: &str) -> El {
     let result = results::goal(slug, id);
     let is_solved = result.as_ref().is_some_and(GoalResult::is_solved);
-    note(is_solved, &results::standing(result.as_ref()))
+    note(is_solved, &results::describe(result.as_ref()))
 }
 
 fn exercise_status(standing: Standing) -> El {

@@ -30,7 +30,7 @@ use super::goal::Loading;
 use super::view::LoadedActivity;
 use crate::app::dom;
 use crate::app::handover::Handover;
-use crate::content::{Unloaded, load_style};
+use crate::content::{LoadFailed, load_style};
 use crate::lazy::lazy;
 
 pub const ADDRESS: &str = "#/studio";
@@ -40,19 +40,19 @@ pub(super) type Start = fn(&Session, &Scope<LessonPage>, Option<File>) -> Loaded
 type Export = fn(&Subject, &Session, &Theme) -> String;
 
 lazy! { studio_page:
-    fn starter() -> Result<(Start, Export), Unloaded> {
+    fn starter() -> Result<(Start, Export), LoadFailed> {
         Ok((load::start, Subject::design_svg))
     }
 }
 
 lazy! { studio_brief:
-    fn brief_loader() -> Result<fn(String) -> Loading, Unloaded> {
+    fn brief_loader() -> Result<fn(String) -> Loading, LoadFailed> {
         Ok(|slug| Box::pin(brief::load(slug)))
     }
 }
 
 /// Loads the studio's code and style sheets.
-pub(super) async fn load() -> Result<Start, Unloaded> {
+pub(super) async fn load() -> Result<Start, LoadFailed> {
     let (start, styles) = join(starter(), load_styles()).await;
     styles?;
     Ok(start?.0)
@@ -62,11 +62,11 @@ pub(super) async fn load() -> Result<Start, Unloaded> {
 ///
 /// # Errors
 /// It did not load.
-pub async fn exporter() -> Result<Export, Unloaded> {
+pub async fn exporter() -> Result<Export, LoadFailed> {
     Ok(starter().await?.1)
 }
 
-async fn load_styles() -> Result<(), Unloaded> {
+async fn load_styles() -> Result<(), LoadFailed> {
     let (style, follow) = join(
         load_style("studio/style.css"),
         load_style("studio/follow.css"),
@@ -76,7 +76,7 @@ async fn load_styles() -> Result<(), Unloaded> {
 }
 
 /// Loads the activity that plays the design briefs of the lesson with this slug.
-pub(super) async fn load_briefs(slug: String) -> Result<LoadedActivity, Unloaded> {
+pub(super) async fn load_briefs(slug: String) -> Result<LoadedActivity, LoadFailed> {
     brief_loader().await?(slug).await
 }
 

@@ -22,7 +22,7 @@ use crate::app::handover::Handover;
 use crate::app::part::Lazy;
 use crate::app::progress::Progress;
 use crate::app::{Site, dom, progress_dialog};
-use crate::content::{LessonRef, Unloaded};
+use crate::content::{LessonRef, LoadFailed};
 use crate::lazy::lazy;
 use crate::sweep::StagedChart;
 use crate::workspace::code::CodeState;
@@ -132,19 +132,19 @@ static TOOLS: Tools = Tools {
 };
 
 /// Loads the tools, unless that has been done.
-pub async fn load() -> Result<&'static Tools, Unloaded> {
+pub async fn load() -> Result<&'static Tools, LoadFailed> {
     let (tools, hashes) = join(load_tools(), crate::content::hashes::stop_deferring()).await;
     hashes.and(tools)
 }
 
 lazy! { tools:
-    fn load_tools() -> Result<&'static Tools, Unloaded> {
+    fn load_tools() -> Result<&'static Tools, LoadFailed> {
         Ok(&TOOLS)
     }
 }
 
 impl Lazy for Tools {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         load().await
     }
 }
@@ -168,7 +168,7 @@ pub struct CodeTools {
 }
 
 lazy! { code_tools:
-    fn load_code() -> Result<&'static CodeTools, Unloaded> {
+    fn load_code() -> Result<&'static CodeTools, LoadFailed> {
         Ok(&CodeTools {
             code: code::content,
             record: code::record,
@@ -182,7 +182,7 @@ lazy! { code_tools:
 }
 
 impl Lazy for CodeTools {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         let tools = load_code().await;
         // The editor and the recorder each begin in a task of their own, after the page.
         dom::defer_update().await;

@@ -15,8 +15,8 @@ impl PageView<'_> {
         let playback = self.state.playback();
         let session = playback.session();
         let shown = stage.shown(playback);
-        let button = |id: String, words: String, choice: ViewChoice, is_on: bool| {
-            button_of("", words)
+        let button = |id: String, text: String, choice: ViewChoice, is_on: bool| {
+            button_of("", text)
                 .id(id)
                 .state("aria-pressed", is_on)
                 .on_click(self.link.callback(move |_| Message::ChooseView(choice)))
@@ -27,16 +27,16 @@ impl PageView<'_> {
             (Shown::Both, "Both"),
         ];
         let views = views.into_iter().take(2 + usize::from(stage.has_room()));
-        let views = views.map(|(view, words)| {
+        let views = views.map(|(view, text)| {
             let id = format!("show-{}", name(view));
-            button(id, words.to_owned(), ViewChoice::Show(view), view == shown)
+            button(id, text.to_owned(), ViewChoice::Show(view), view == shown)
         });
         let panes = (0..session.pane_count()).map(|pane| {
-            let words = title(session, pane);
+            let text = title(session, pane);
             let is_on = pane == stage.followed(session);
             button(
                 format!("follow-{pane}"),
-                words.to_string(),
+                text.to_string(),
                 ViewChoice::Follow(pane),
                 is_on,
             )

@@ -15,7 +15,7 @@ use super::pool::Pool;
 use crate::app::dom;
 use crate::app::el::el;
 use crate::app::handover::Handover;
-use crate::workspace::code::wire::Heard;
+use crate::workspace::code::wire::WorkerEvent;
 use crate::workspace::download::File;
 use crate::workspace::share::to_clipboard;
 use crate::workspace::sliding_chart::SlidingChart;
@@ -75,7 +75,7 @@ pub struct Figure {
 }
 
 pub enum Msg {
-    Heard(u32, Heard),
+    WorkerEvent(u32, WorkerEvent),
     Redraw,
     StopOrContinue,
     Select(usize),
@@ -95,7 +95,10 @@ impl Component for Figure {
     fn create(ctx: &Context<Self>) -> Self {
         let mut figure = Self {
             curves: Curves::clone(&ctx.props().sweep.0),
-            pool: Pool::new(ctx.link().callback(|(id, event)| Msg::Heard(id, event))),
+            pool: Pool::new(
+                ctx.link()
+                    .callback(|(id, event)| Msg::WorkerEvent(id, event)),
+            ),
             selected: 0,
             shows_table: false,
             outcome: None,
@@ -132,7 +135,7 @@ impl Component for Figure {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Heard(id, event) => {
+            Msg::WorkerEvent(id, event) => {
                 self.pool.handle_event(id, event, &mut self.curves);
                 if self.pool.is_busy() {
                     let link = ctx.link().clone();

@@ -83,7 +83,7 @@ impl Figure {
             None => INSTRUCTIONS.to_owned(),
         };
         let share = match pool.loading {
-            Some(Loading::Arrived(share)) => share,
+            Some(Loading::Downloading(share)) => share,
             _ => done as f64 / total as f64,
         };
         let bar = el("progress")

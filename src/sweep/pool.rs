@@ -5,7 +5,7 @@ use faultline_sweeps::Curves;
 use yew::Callback;
 
 use crate::app::dom;
-use crate::workspace::code::wire::{self, Heard, Loading, Wire};
+use crate::workspace::code::wire::{self, Loading, WorkerConnection, WorkerEvent};
 
 /// The most workers to start, since each holds its own copy of the simulator.
 const MAX_WORKERS: f64 = 4.0;
@@ -13,7 +13,7 @@ const MAX_WORKERS: f64 = 4.0;
 pub struct Pool {
     workers: Vec<Worker>,
     last_id: u32,
-    notify: Callback<(u32, Heard)>,
+    notify: Callback<(u32, WorkerEvent)>,
     /// The Python engine's loading progress.
     pub loading: Option<Loading>,
     /// Why the work has ended early.
@@ -22,13 +22,13 @@ pub struct Pool {
 
 struct Worker {
     id: u32,
-    wire: Wire,
+    wire: WorkerConnection,
     run: Option<usize>,
 }
 
 impl Pool {
     /// The workers' messages go to the callback, which should pass them to [`Pool::handle_event`].
-    pub fn new(notify: Callback<(u32, Heard)>) -> Self {
+    pub fn new(notify: Callback<(u32, WorkerEvent)>) -> Self {
         Self {
             workers: Vec::new(),
             last_id: 0,
@@ -62,7 +62,7 @@ impl Pool {
         while self.workers.len() < worker_count.min(curves.pending().count()) {
             match self.connect(curves.has_program()) {
                 Some(worker) => self.workers.push(worker),
-                None => return self.abort(wire::lost()),
+                None => return self.abort(wire::start_error()),
             }
         }
         self.assign_runs(curves);
@@ -74,9 +74,9 @@ impl Pool {
         let notify = self.notify.clone();
         let notify = move |event| notify.emit((id, event));
         let wire = if needs_python {
-            Wire::new(notify)?
+            WorkerConnection::new(notify)?
         } else {
-            Wire::without_python(notify)?
+            WorkerConnection::without_python(notify)?
         };
         Some(Worker {
             id,
@@ -106,14 +106,14 @@ impl Pool {
     }
 
     /// Records a worker's result, and gives it the next run.
-    pub fn handle_event(&mut self, id: u32, event: Heard, curves: &mut Curves) {
+    pub fn handle_event(&mut self, id: u32, event: WorkerEvent, curves: &mut Curves) {
         let Some(worker) = self.workers.iter_mut().find(|worker| worker.id == id) else {
             return;
         };
         match event {
-            Heard::Loading(loading) => self.loading = loading,
-            Heard::Done(_) => {}
-            Heard::EngineReply(_, EngineReply::Outcomes { outcomes, fault }) => {
+            WorkerEvent::Loading(loading) => self.loading = loading,
+            WorkerEvent::Progress(_) => {}
+            WorkerEvent::EngineReply(_, EngineReply::Outcomes { outcomes, fault }) => {
                 let result = match fault {
                     Some(fault) if fault.line <= 1 => Err(fault.message),
                     Some(fault) => Err(format!("line {}: {}", fault.line, fault.message)),
@@ -128,8 +128,8 @@ impl Pool {
                 }
                 self.assign_runs(curves);
             }
-            Heard::EngineReply(..) => self.abort(wire::OTHER_VERSION),
-            Heard::Failed(failure) => {
+            WorkerEvent::EngineReply(..) => self.abort(wire::OTHER_VERSION),
+            WorkerEvent::Failed(failure) => {
                 // Record the failure, so that continuing the sweep skips the run that crashed the
                 // worker.
                 if let Some(run) = worker.run.filter(|_| failure.by_program) {

@@ -16,7 +16,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::JsFuture;
 
-use crate::content::{Unloaded, load_system};
+use crate::content::{LoadFailed, load_system};
 use crate::lazy::lazy;
 
 #[wasm_bindgen]
@@ -31,7 +31,7 @@ extern "C" {
 type Answering = Pin<Box<dyn Future<Output = Option<()>>>>;
 
 lazy! { sweep_worker:
-    fn load() -> Result<fn() -> Answering, Unloaded> {
+    fn load() -> Result<fn() -> Answering, LoadFailed> {
         Ok(|| Box::pin(answer_all()))
     }
 }
@@ -65,7 +65,7 @@ async fn answer(request: &[u8]) -> Option<Vec<u8>> {
     postcard::to_allocvec(&reply).ok()
 }
 
-async fn outcome(recording: RecordingRequest) -> Result<EngineReply, Unloaded> {
+async fn outcome(recording: RecordingRequest) -> Result<EngineReply, LoadFailed> {
     let mut outcomes = Vec::new();
     let mut fault = None;
     match perform(load_system(&recording.system).await?, &recording) {

@@ -25,7 +25,7 @@ const MAX_DENSITY: f64 = 3.0;
 
 /// The page's font size, in CSS pixels, at which pictures are drawn unscaled. With a larger font,
 /// pictures scale up to match.
-const LETTERS: f64 = 14.0;
+const BASE_FONT_PX: f64 = 14.0;
 
 /// Points per path. A browser sorts all of a path's edges, so one path of thousands of pieces is
 /// slower than many paths of a hundred. Even, because points come in pairs.
@@ -34,10 +34,10 @@ const PART_POINTS: u32 = 128;
 /// Arrowheads up to this length, in screen pixels, have their corners snapped to whole pixels. The
 /// difference is invisible, and a browser without a graphics card fills thousands of them in half
 /// the time, because edges that begin and end on a pixel row are cheaper.
-const SNAPPED: f32 = 8.0;
+const MAX_SNAPPED_ARROW_PX: f32 = 8.0;
 /// Discs up to this diameter, in screen pixels, are drawn as boxes of the same area and a whole
 /// number of pixels high, because curves cost four times as much.
-const BOXED: f32 = 3.5;
+const MAX_BOXED_DISC_PX: f32 = 3.5;
 
 #[wasm_bindgen]
 extern "C" {
@@ -60,7 +60,7 @@ extern "C" {
 }
 
 /// The nearest whole pixel.
-fn whole(pixels: f32) -> i32 {
+fn nearest_pixel(pixels: f32) -> i32 {
     pixels.round_ties_even() as i32
 }
 
@@ -76,12 +76,12 @@ pub fn letters(element: &Element) -> f64 {
     let style = web_sys::window().and_then(|window| window.get_computed_style(element).ok()?);
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     size.and_then(|size| number::read(size.trim_end_matches("px")))
-        .unwrap_or(LETTERS)
+        .unwrap_or(BASE_FONT_PX)
 }
 
 /// CSS pixels per picture unit within an element.
 fn zoom(element: &Element) -> f64 {
-    (letters(element) / LETTERS).clamp(1.0, 4.0)
+    (letters(element) / BASE_FONT_PX).clamp(1.0, 4.0)
 }
 
 /// An element's size in the units of the pictures in it.
@@ -102,13 +102,13 @@ pub struct Canvas {
     zoom: f64,
     width: f64,
     height: f64,
-    set: Set,
+    state: ContextState,
 }
 
 /// The context's current settings, where known. Most shapes share the previous shape's style, and
 /// each colour or font sent to the browser is a string that it has to parse.
 #[derive(Default)]
-struct Set {
+struct ContextState {
     fill: Cell<Option<&'static str>>,
     stroke: Cell<Option<&'static str>>,
     opacity: Cell<Option<f32>>,
@@ -116,7 +116,7 @@ struct Set {
     anchor: Cell<Option<Anchor>>,
 }
 
-impl Set {
+impl ContextState {
     fn forget(&self) {
         self.fill.set(None);
         self.stroke.set(None);
@@ -127,8 +127,8 @@ impl Set {
 }
 
 /// Records a context setting, and returns whether it has changed.
-fn changes<T: Copy + PartialEq>(set: &Cell<Option<T>>, to: T) -> bool {
-    set.replace(Some(to)) != Some(to)
+fn update_setting<T: Copy + PartialEq>(setting: &Cell<Option<T>>, value: T) -> bool {
+    setting.replace(Some(value)) != Some(value)
 }
 
 impl Canvas {
@@ -142,11 +142,11 @@ impl Canvas {
             zoom: 1.0,
             width: 0.0,
             height: 0.0,
-            set: Set::default(),
+            state: ContextState::default(),
         })
     }
 
-    /// Whether it is that element.
+    /// Whether this wraps `element`.
     pub fn is(&self, element: &HtmlCanvasElement) -> bool {
         &self.element == element
     }
@@ -165,7 +165,7 @@ impl Canvas {
     }
 
     /// The size of its box on the page.
-    fn room(&self) -> (f64, f64) {
+    fn box_size(&self) -> (f64, f64) {
         let element = &self.element;
         (
             f64::from(element.client_width()),
@@ -175,12 +175,12 @@ impl Canvas {
 
     /// Whether its box on the page is as large as when it was fitted.
     pub fn is_fitted(&self) -> bool {
-        self.room() == (self.width, self.height)
+        self.box_size() == (self.width, self.height)
     }
 
     /// Fits the canvas to its box on the page.
     pub fn fit(&mut self) {
-        let (width, height) = self.room();
+        let (width, height) = self.box_size();
         self.zoom = zoom(&self.element);
         // Elements laid over the picture use the same zoom.
         if let Some(parent) = self.element.parent_element()
@@ -208,7 +208,7 @@ impl Canvas {
             self.element.set_width((width * density).round() as u32);
             self.element.set_height((height * density).round() as u32);
             // Resizing a canvas resets its context's settings.
-            self.set.forget();
+            self.state.forget();
         }
     }
 
@@ -239,7 +239,7 @@ impl Canvas {
         self.paint(&fitted, theme);
     }
 
-    /// Paints the list on the theme's paper: a picture that stands alone.
+    /// Paints the list on the theme's background colour, for a picture that is saved as a file.
     pub fn paint_on_paper(&self, list: &DisplayList, theme: &Theme) {
         self.clear();
         self.fill_with(theme.paper, 1.0);
@@ -276,20 +276,20 @@ impl Canvas {
 
     fn fill_with(&self, colour: &'static str, opacity: f32) {
         self.fade(opacity);
-        if changes(&self.set.fill, colour) {
+        if update_setting(&self.state.fill, colour) {
             self.context.set_fill_style_str(colour);
         }
     }
 
     fn stroke_with(&self, colour: &'static str, opacity: f32) {
         self.fade(opacity);
-        if changes(&self.set.stroke, colour) {
+        if update_setting(&self.state.stroke, colour) {
             self.context.set_stroke_style_str(colour);
         }
     }
 
     fn fade(&self, opacity: f32) {
-        if changes(&self.set.opacity, opacity) {
+        if update_setting(&self.state.opacity, opacity) {
             self.context.set_global_alpha(f64::from(opacity));
         }
     }
@@ -301,14 +301,18 @@ impl Canvas {
             }
             return;
         }
-        let see_through = |paint: Paint| paint.opacity < 1.0;
+        let has_alpha = |paint: Paint| paint.opacity < 1.0;
         let stroked = shape.stroke.map(|stroke| stroke.paint);
         // A translucent shape is drawn whole, or its overlapping parts would be blended twice.
-        let whole = shape.fill.is_some_and(see_through) || stroked.is_some_and(see_through);
-        let most = if whole { u32::MAX } else { PART_POINTS };
+        let is_translucent = shape.fill.is_some_and(has_alpha) || stroked.is_some_and(has_alpha);
+        let max_points = if is_translucent {
+            u32::MAX
+        } else {
+            PART_POINTS
+        };
         let mut rest = Some(shape.geometry);
         while let Some(mut part) = rest {
-            rest = part.split_off(most);
+            rest = part.split_off(max_points);
             self.trace(list, &part);
             if let Some(fill) = shape.fill {
                 self.fill_with(theme.graphic(fill.tone), fill.opacity);
@@ -368,7 +372,7 @@ impl Canvas {
                 }
             }
             Geometry::Circles { centers, radius } => {
-                if 2.0 * radius * self.scale() <= BOXED {
+                if 2.0 * radius * self.scale() <= MAX_BOXED_DISC_PX {
                     self.small_discs(list.points(centers), radius);
                     return;
                 }
@@ -398,7 +402,7 @@ impl Canvas {
             // Arrowheads and sectors are filled, which closes them implicitly. Closing each one
             // explicitly takes quadratic time in Chromium, which walks over the whole path so far.
             Geometry::Arrows { heads, length } => {
-                if length * self.scale() <= SNAPPED {
+                if length * self.scale() <= MAX_SNAPPED_ARROW_PX {
                     self.small_arrows(list.points(heads), length);
                     return;
                 }
@@ -418,7 +422,7 @@ impl Canvas {
         (self.density * self.zoom) as f32
     }
 
-    /// Adds to the path in pixels of the screen.
+    /// Calls `add` with the context's transform set to screen pixels.
     fn in_pixels(&self, add: impl FnOnce()) {
         let scaled = self.scale() != 1.0;
         if scaled {
@@ -438,10 +442,10 @@ impl Canvas {
                 // Compute the base's corners relative to the tip, so that the arrowhead keeps its
                 // shape as it moves.
                 let [_, left, right] = arrow_corners(Point::default(), *along, length * scale);
-                let (x, y) = (whole(tip.x * scale), whole(tip.y * scale));
+                let (x, y) = (nearest_pixel(tip.x * scale), nearest_pixel(tip.y * scale));
                 path.move_to(x, y);
-                path.line_to(x + whole(left.x), y + whole(left.y));
-                path.line_to(x + whole(right.x), y + whole(right.y));
+                path.line_to(x + nearest_pixel(left.x), y + nearest_pixel(left.y));
+                path.line_to(x + nearest_pixel(right.x), y + nearest_pixel(right.y));
             }
         });
     }
@@ -449,12 +453,12 @@ impl Canvas {
     fn small_discs(&self, centers: &[Point], radius: f32) {
         let scale = self.scale();
         let radius = radius * scale;
-        let height = whole(2.0 * radius).max(1) as f32;
+        let height = nearest_pixel(2.0 * radius).max(1) as f32;
         let width = PI * radius * radius / height;
         self.in_pixels(|| {
             for center in centers {
                 let left = center.x * scale - width / 2.0;
-                let top = whole(center.y * scale - height / 2.0);
+                let top = nearest_pixel(center.y * scale - height / 2.0);
                 let (left, width) = (f64::from(left), f64::from(width));
                 self.context
                     .rect(left, f64::from(top), width, f64::from(height));
@@ -479,7 +483,7 @@ impl Canvas {
 
     fn text(&self, list: &DisplayList, theme: &Theme, text: &Text, fill: Paint) {
         let context = &self.context;
-        if changes(&self.set.font, (text.family, text.weight, text.size)) {
+        if update_setting(&self.state.font, (text.family, text.weight, text.size)) {
             let family = match text.family {
                 Family::Sans | Family::Figure | Family::Serif => SANS,
                 Family::Mono => MONO,
@@ -492,7 +496,7 @@ impl Canvas {
             pixels.set_text_rendering("geometricPrecision");
             pixels.set_letter_spacing(&format!("{}px", text.tracking() * size));
         }
-        if changes(&self.set.anchor, text.anchor) {
+        if update_setting(&self.state.anchor, text.anchor) {
             context.set_text_align(match text.anchor {
                 Anchor::Start => "left",
                 Anchor::Middle => "center",
@@ -502,13 +506,13 @@ impl Canvas {
         let (x, y) = (f64::from(text.at.x), f64::from(text.at.y));
         let content = list.str(text.content);
         // Neighbouring shapes rely on the width that the text was laid out with.
-        let most = f64::from(measure::width(content, text.size, text.weight, text.family));
+        let max_width = f64::from(measure::width(content, text.size, text.weight, text.family));
         if text.halo {
             self.stroke_with(theme.paper, 1.0);
             context.set_line_width(f64::from(text.halo_width()));
-            let _ = context.stroke_text_with_max_width(content, x, y, most);
+            let _ = context.stroke_text_with_max_width(content, x, y, max_width);
         }
         self.fill_with(theme.letters(fill.tone, text.on), fill.opacity);
-        let _ = context.fill_text_with_max_width(content, x, y, most);
+        let _ = context.fill_text_with_max_width(content, x, y, max_width);
     }
 }

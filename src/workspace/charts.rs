@@ -31,11 +31,11 @@ use plot::Plot;
 use table::Table;
 
 /// Rows of a table over time, at most: about two for each pixel of a phone.
-const ROWS: u64 = 300;
+const MAX_ROWS: u64 = 300;
 /// Time budget for sampling in each frame.
 const BUDGET_MS: f64 = 4.0;
 /// Events to process between checks of the clock.
-const BITE_EVENTS: u64 = 1_000;
+const EVENTS_PER_BATCH: u64 = 1_000;
 /// Intervals between redraws while samples arrive: of the chart, and of the slower table.
 const PICTURE_EVERY_MS: f64 = 120.0;
 const TABLE_EVERY_MS: f64 = 600.0;
@@ -52,7 +52,7 @@ struct Props {
 
 /// The selected view.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-enum Face {
+enum Mode {
     #[default]
     Chart,
     Table,
@@ -60,7 +60,7 @@ enum Face {
 }
 
 struct Charts {
-    face: Face,
+    mode: Mode,
     /// The metric that the reader chose.
     chosen: Option<&'static MetricSpec>,
     /// The metric that is shown until the reader chooses one.
@@ -74,14 +74,14 @@ struct Charts {
 struct Sampled {
     samples: Samples,
     /// The time up to which the run has been computed.
-    known: Time,
+    computed_until: Time,
     every_ms: f64,
     last_update_ms: f64,
 }
 
 enum Msg {
     Sampled,
-    Face(Face),
+    Mode(Mode),
     Metric(String),
     Save,
 }
@@ -89,8 +89,8 @@ enum Msg {
 impl Sampled {
     fn new(session: &Session) -> Self {
         Self {
-            samples: Samples::new(session, every(session)),
-            known: known(session),
+            samples: Samples::new(session, sample_interval(session)),
+            computed_until: computed_until(session),
             every_ms: PICTURE_EVERY_MS,
             last_update_ms: 0.0,
         }
@@ -98,17 +98,19 @@ impl Sampled {
 
     /// Catches up with the session. Returns whether its run has changed.
     fn follow(&mut self, session: &Session) -> bool {
-        self.known = known(session);
-        if self.samples.every() == every(session) {
+        self.computed_until = computed_until(session);
+        if self.samples.every() == sample_interval(session) {
             return self.samples.follow(session);
         }
-        self.samples = Samples::new(session, every(session));
+        self.samples = Samples::new(session, sample_interval(session));
         true
     }
 
     /// Samples for part of a frame. Returns whether sampling is done, and whether an update is due.
-    fn go_on(&mut self) -> (bool, bool) {
-        let done = within(BUDGET_MS, || self.samples.step(self.known, BITE_EVENTS));
+    fn run_slice(&mut self) -> (bool, bool) {
+        let done = within(BUDGET_MS, || {
+            self.samples.step(self.computed_until, EVENTS_PER_BATCH)
+        });
         let now_ms = dom::clock_ms();
         let is_update_due = done || now_ms - self.last_update_ms >= self.every_ms;
         if is_update_due {
@@ -118,32 +120,32 @@ impl Sampled {
     }
 
     fn is_done(&self) -> bool {
-        self.samples.next() > self.known
+        self.samples.next() > self.computed_until
     }
 }
 
 /// A sampling interval that is fine enough for the chart.
-fn every(session: &Session) -> Span {
-    Samples::interval(shown(session) - Time::ZERO, ROWS)
+fn sample_interval(session: &Session) -> Span {
+    Samples::interval(axis_end(session) - Time::ZERO, MAX_ROWS)
 }
 
 /// The end of the chart's time axis: not far beyond the computed part of the run, so that a new run
 /// is not squeezed against the edge. It grows in round steps, because each change means sampling
 /// again.
-fn shown(session: &Session) -> Time {
+fn axis_end(session: &Session) -> Time {
     // The axis of a run that has yet to begin would be one nanosecond long.
-    if known(session) == Time::ZERO {
+    if computed_until(session) == Time::ZERO {
         return Time::from_secs(1).min(session.end());
     }
-    let known = Samples::interval(known(session) - Time::ZERO, 1);
-    (Time::ZERO + known).min(session.end())
+    let length = Samples::interval(computed_until(session) - Time::ZERO, 1);
+    (Time::ZERO + length).min(session.end())
 }
 
 /// How far all panes have been computed.
-fn known(session: &Session) -> Time {
+fn computed_until(session: &Session) -> Time {
     let panes = 0..session.pane_count();
-    let known = panes.map(|pane| session.lab(pane).furthest()).min();
-    known.unwrap_or(Time::ZERO).min(session.end())
+    let earliest = panes.map(|pane| session.lab(pane).furthest()).min();
+    earliest.unwrap_or(Time::ZERO).min(session.end())
 }
 
 impl Component for Charts {
@@ -156,7 +158,7 @@ impl Component for Charts {
         let work = sampled.clone();
         let link = ctx.link().clone();
         let frames = Frames::new(move || {
-            let (done, is_update_due) = work.borrow_mut().go_on();
+            let (done, is_update_due) = work.borrow_mut().run_slice();
             if is_update_due {
                 link.send_message(Msg::Sampled);
             }
@@ -164,7 +166,7 @@ impl Component for Charts {
         });
         frames.wake();
         let mut charts = Self {
-            face: Face::default(),
+            mode: Mode::default(),
             chosen: None,
             first: None,
             sampled,
@@ -178,12 +180,12 @@ impl Component for Charts {
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let mut sampled = self.sampled.borrow_mut();
         let player = &ctx.props().workspace.player;
-        let is_other = player.read(|session| sampled.follow(session));
+        let has_changed = player.read(|session| sampled.follow(session));
         if !sampled.is_done() {
             self.frames.wake();
         }
         drop(sampled);
-        if is_other {
+        if has_changed {
             self.read(ctx);
         }
         true
@@ -192,10 +194,10 @@ impl Component for Charts {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Sampled => self.read(ctx),
-            Msg::Face(face) => {
-                self.face = face;
-                self.sampled.borrow_mut().every_ms = match face {
-                    Face::Table => TABLE_EVERY_MS,
+            Msg::Mode(mode) => {
+                self.mode = mode;
+                self.sampled.borrow_mut().every_ms = match mode {
+                    Mode::Table => TABLE_EVERY_MS,
                     _ => PICTURE_EVERY_MS,
                 };
             }
@@ -215,22 +217,22 @@ impl Component for Charts {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let body = match self.face {
-            Face::Chart => self.plot(ctx),
-            Face::Table => self.data.as_ref().map_or_else(Html::default, |data| {
+        let body = match self.mode {
+            Mode::Chart => self.plot(ctx),
+            Mode::Table => self.data.as_ref().map_or_else(Html::default, |data| {
                 html! { <Table data={Rc::clone(data)} /> }
             }),
-            Face::Many => {
+            Mode::Many => {
                 let metric = self.chosen.or(self.first);
                 html! { <Many workspace={ctx.props().workspace.clone()} {metric} /> }
             }
         };
         // Only the table lists the warnings: the chart shows them as labels, and *Many runs* has
         // its own.
-        let data = self.data.iter().filter(|_| self.face == Face::Table);
-        let warnings = data.flat_map(|data| &data.warnings).map(|words| {
-            let words = format!("{words}, so later rows do not describe a working system.");
-            el("p").class("fault").text(words)
+        let data = self.data.iter().filter(|_| self.mode == Mode::Table);
+        let warnings = data.flat_map(|data| &data.warnings).map(|text| {
+            let text = format!("{text}, so later rows do not describe a working system.");
+            el("p").class("fault").text(text)
         });
         el("div")
             .class("charts")
@@ -255,7 +257,7 @@ impl Charts {
                 self.first = player.read(|session| chart_data::worth_a_chart(session, table));
             }
         }
-        let data = |spec| player.read(|session| Data::new(session, table, spec, shown(session)));
+        let data = |spec| player.read(|session| Data::new(session, table, spec, axis_end(session)));
         self.data = self.chosen.or(self.first).map(|spec| Rc::new(data(spec)));
     }
 
@@ -272,23 +274,23 @@ impl Charts {
 
     fn tools(&self, ctx: &Context<Self>) -> El {
         let link = ctx.link();
-        let face = |face: Face, id: &'static str, name: &'static str| {
+        let mode = |mode: Mode, id: &'static str, name: &'static str| {
             el("button")
                 .class("btn quiet")
                 .id(id)
                 .set("type", "button")
-                .state("aria-pressed", self.face == face)
-                .on_click(link.callback(move |_| Msg::Face(face)))
+                .state("aria-pressed", self.mode == mode)
+                .on_click(link.callback(move |_| Msg::Mode(mode)))
                 .text(name)
         };
-        let faces = el("div")
+        let modes = el("div")
             .class("row")
             .set("role", "group")
             .set("aria-label", "Show")
             .children([
-                face(Face::Chart, "as-chart", "Chart"),
-                face(Face::Table, "as-table", "Table"),
-                face(Face::Many, "as-many", "Many runs"),
+                mode(Mode::Chart, "as-chart", "Chart"),
+                mode(Mode::Table, "as-table", "Table"),
+                mode(Mode::Many, "as-many", "Many runs"),
             ]);
         let save = el("button")
             .class("btn quiet")
@@ -303,8 +305,8 @@ impl Charts {
         el("div")
             .class("charts-tools row")
             .child(self.chooser(ctx))
-            .child(faces)
-            .child_some((self.face != Face::Many).then_some(save))
+            .child(modes)
+            .child_some((self.mode != Mode::Many).then_some(save))
             .child(self.progress())
     }
 
@@ -316,18 +318,24 @@ impl Charts {
                 .map(|spec| (spec, info.charts.contains(&spec.name)))
                 .collect::<Vec<_>>()
         });
-        let now = self.chosen.or(self.first).map(|spec| spec.name);
-        let options = |first: bool| {
-            let some = metrics.iter().filter(move |(_, worth)| *worth == first);
-            some.map(|(spec, _)| {
+        let current = self.chosen.or(self.first).map(|spec| spec.name);
+        let options = |wants_key: bool| {
+            let matching = metrics
+                .iter()
+                .filter(move |(_, is_key)| *is_key == wants_key);
+            matching.map(|(spec, _)| {
                 el("option")
                     .set("value", spec.name)
                     .set("title", spec.help)
-                    .flag("selected", now == Some(spec.name))
+                    .flag("selected", current == Some(spec.name))
                     .text(names::titled(spec))
             })
         };
-        let group = |label, first| el("optgroup").set("label", label).children(options(first));
+        let group = |label, wants_key| {
+            el("optgroup")
+                .set("label", label)
+                .children(options(wants_key))
+        };
         let on_pick = ctx.link().callback(|event: Event| {
             let list = event.target_unchecked_into::<web_sys::HtmlSelectElement>();
             Msg::Metric(list.value())
@@ -343,13 +351,13 @@ impl Charts {
     /// The sampling progress indicator.
     fn progress(&self) -> El {
         let sampled = self.sampled.borrow();
-        let place = el("span").class("charts-progress").set("role", "status");
+        let indicator = el("span").class("charts-progress").set("role", "status");
         if sampled.is_done() {
-            return place;
+            return indicator;
         }
-        let share =
-            sampled.samples.next().as_nanos() as f64 / sampled.known.as_nanos().max(1) as f64;
-        place.text(format!("{:.0}% measured", share * 100.0))
+        let share = sampled.samples.next().as_nanos() as f64
+            / sampled.computed_until.as_nanos().max(1) as f64;
+        indicator.text(format!("{:.0}% measured", share * 100.0))
     }
 
     fn save(&self, ctx: &Context<Self>) -> bool {

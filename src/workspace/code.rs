@@ -46,23 +46,23 @@ use crate::lesson_page::tools::Tools;
 pub use case::note as case_note;
 use debugging::DebuggerState;
 use editor::Editor;
-use engine::Doing;
+use engine::EngineStatus;
 use file::File;
 pub use history::dialog as history_dialog;
 pub use kept::CodeState;
 use measures::Measures;
+use recording::describe_error;
 pub use recording::record;
-use recording::worded;
 pub use waiting::{awaiting_build, content as waiting};
 
 /// The pause in typing after which the text is checked for errors.
-const REST_MS: u32 = 400;
+const TYPING_PAUSE_MS: u32 = 400;
 /// How long to delay loading CodeMirror beside the stage, since its start-up blocks the browser. It
 /// loads once the page has settled, or sooner if the pointer reaches it; until then there is a
 /// plain text area.
 const EDITOR_AFTER_MS: u32 = 2_500;
 
-const UNLOADED: &str = "That did not load. Check your connection, and try again.";
+const LOAD_FAILED: &str = "That did not load. Check your connection, and try again.";
 
 /// The address of one of the engine's or the editor's files.
 fn address(file: &str) -> String {
@@ -90,7 +90,7 @@ pub fn content(props: Props) -> Html {
     html! { <Code ..props /> }
 }
 
-/// The run, and the lesson with its programs.
+/// Properties of the code editor.
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The run.
@@ -114,7 +114,7 @@ struct Code {
     text: String,
     /// Saves the text as it changes.
     draft: Draft,
-    /// The unrun edits as last reported to the browser tab.
+    /// The edits that have not been run, as last saved in the browser tab's storage.
     unrun: Option<String>,
     /// The editor opened with unrun edits, and has not been used since.
     is_resumed: bool,
@@ -124,9 +124,9 @@ struct Code {
     host: NodeRef,
     editor: Option<Editor>,
     /// The source line that produced the selection.
-    lit: Option<Origin>,
+    highlight: Option<Origin>,
     /// The highlight last sent to the editor, and the layout at that time.
-    marked: Option<(Option<Origin>, Layout)>,
+    sent_highlight: Option<(Option<Origin>, Layout)>,
     is_maximised: bool,
     tab: tabs::Tab,
     /// The tab to return to once the error is fixed.
@@ -139,16 +139,16 @@ struct Code {
     wants_tests: bool,
     /// Why a file could not be opened, or something did not load.
     refused: Option<String>,
-    /// Whether CodeMirror is there.
+    /// Whether CodeMirror has loaded.
     loaded: bool,
     /// The timer that will load CodeMirror; `None` once it has been requested.
     load: Option<Timeout>,
-    doing: Doing,
-    last: kept::Last,
+    engine_status: EngineStatus,
+    last: kept::RunOutcome,
     /// The editor's text when the last run ended. A syntax check of that same text would reveal
     /// less than the run did.
-    ran: String,
-    rest: Option<Timeout>,
+    last_run_text: String,
+    check_timer: Option<Timeout>,
     /// Recent designs, rankings, and runs with other seeds.
     measures: Measures,
     debugger: DebuggerState,
@@ -162,7 +162,7 @@ enum Msg {
     /// The text was edited.
     Text(String),
     /// Typing has paused.
-    Rested,
+    TypingPaused,
     /// The text has been checked; holds its error, if any.
     Checked(Option<ProgramError>),
     Run,
@@ -171,11 +171,12 @@ enum Msg {
     Stop,
     /// Load the text at this index in the menu.
     Load(usize),
-    /// A program that the reader wrote before.
+    /// Show a program that the reader wrote before.
     Design(String),
-    /// That program was restored automatically, so the learner may assume that the stage runs it.
+    /// A program was restored automatically, so the learner may wrongly assume that the stage runs
+    /// it.
     Resumed,
-    /// A version from the history.
+    /// Restore a version from the history.
     Restore(String),
     /// The version history opens or closes.
     History(bool),
@@ -184,7 +185,7 @@ enum Msg {
     /// `protocol.py` is to be shown, or the exercise again.
     ReadProtocol(bool),
     Close,
-    /// To a line and a column.
+    /// Move the editor's cursor to a line and a column.
     GoTo(u32, u32),
     Tab(tabs::Tab),
     /// Maximise or restore the editor.
@@ -206,10 +207,10 @@ enum Msg {
     Debugger(JsValue),
     Continue,
     /// Something did not load.
-    Unloaded,
+    LoadFailed,
     Measure(measures::Msg),
-    Doing(Doing),
-    Came,
+    EngineStatus(EngineStatus),
+    RunEnded,
 }
 
 impl Component for Code {
@@ -219,8 +220,8 @@ impl Component for Code {
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
         let code_state = ctx.props().code_state;
-        let doing = engine::watch(link.callback(Msg::Doing));
-        code_state.on_outcome(link.callback(|()| Msg::Came));
+        let engine_status = engine::watch(link.callback(Msg::EngineStatus));
+        code_state.on_outcome(link.callback(|()| Msg::RunEnded));
         code_state.on_run(link.callback(|()| Msg::Run));
         code_state.on_debug(link.callback(|evidence| Msg::Debug(Some(evidence))));
         let Props {
@@ -238,22 +239,22 @@ impl Component for Code {
         };
         let load = link.callback(|()| Msg::LoadEditor);
         code_state.note_running(&running);
-        let offered = code_state.take_initial_text();
+        let initial_text = code_state.take_initial_text();
         let file = (workspace.player)
-            .read(|session| File::of(lesson, session, offered.as_ref().unwrap_or(&running)));
+            .read(|session| File::of(lesson, session, initial_text.as_ref().unwrap_or(&running)));
         let step = workspace.player.read(Session::step_index);
         let first = file.first_text(&running);
         let resumed = unrun::text(&file, step, &running).filter(|text| *text != first);
-        let is_resumed = offered.is_none() && resumed.is_some() && file.takes(&running);
-        let text = offered.or(resumed).unwrap_or(first);
+        let is_resumed = initial_text.is_none() && resumed.is_some() && file.accepts(&running);
+        let text = initial_text.or(resumed).unwrap_or(first);
         let last = code_state.last().for_text(&text);
         let has_failed = last.fault.is_some();
-        if designs::are_kept(&workspace.player) {
+        if designs::any_saved(&workspace.player) {
             link.send_message(Msg::Measure(measures::Msg::Design(None)));
         }
         Self {
             code_state,
-            ran: if has_failed {
+            last_run_text: if has_failed {
                 text.clone()
             } else {
                 String::new()
@@ -261,7 +262,7 @@ impl Component for Code {
             tab: if has_failed { tabs::OUTPUT } else { tabs::TASK },
             tab_before_error: has_failed.then_some(tabs::TASK),
             step,
-            lit: workspace.origin(&text),
+            highlight: workspace.origin(&text),
             draft: draft(&file, &text),
             unrun: None,
             is_resumed,
@@ -272,16 +273,16 @@ impl Component for Code {
             text,
             host: NodeRef::default(),
             editor: None,
-            marked: None,
+            sent_highlight: None,
             is_maximised: false,
             awaits_run: false,
             wants_tests: false,
             refused: None,
             loaded: false,
             load: Some(Timeout::new(after_ms, move || load.emit(()))),
-            doing,
+            engine_status,
             last,
-            rest: None,
+            check_timer: None,
             measures: Measures::default(),
             debugger: DebuggerState::default(),
         }
@@ -297,13 +298,13 @@ impl Component for Code {
         let Props {
             workspace, lesson, ..
         } = ctx.props();
-        let is_brought = self.code_state.note_running(&running) && running != self.text;
+        let is_new_program = self.code_state.note_running(&running) && running != self.text;
         let step = workspace.player.read(Session::step_index);
         let has_moved = std::mem::replace(&mut self.step, step) != step;
         let file = (workspace.player).read(|session| File::of(lesson, session, &running));
-        if (is_brought || has_moved) && file.is_protocol != self.file.is_protocol {
+        if (is_new_program || has_moved) && file.is_protocol != self.file.is_protocol {
             self.switch(file, &running);
-        } else if is_brought && self.file.takes(&running) {
+        } else if is_new_program && self.file.accepts(&running) {
             self.show(running);
         }
         if has_moved || ctx.props().layout == Layout::Closed {
@@ -316,7 +317,7 @@ impl Component for Code {
             self.reads_protocol = false;
         }
         self.is_maximised &= ctx.props().layout != Layout::Closed;
-        self.lit = workspace.origin(&self.text);
+        self.highlight = workspace.origin(&self.text);
         true
     }
 
@@ -347,8 +348,8 @@ impl Component for Code {
             self.editor = Editor::new(&host, &self.text, self.file.api(), notify);
             // Someone who has opened the panel wants to write; elsewhere the editor is always there.
             takes_focus = *layout == Layout::Column;
-            self.mark();
-            self.marked = None;
+            self.mark_error();
+            self.sent_highlight = None;
             self.forget_debugged_run();
             if self.editor.is_none() {
                 link.send_message(Msg::Editor(false));
@@ -365,11 +366,11 @@ impl Component for Code {
             editor.run_tests();
         }
         // Another layout may have scrolled the line out of view.
-        let wanted = Some((self.lit.clone(), *layout));
-        if self.marked != wanted {
-            let Origin { line, note } = self.lit.clone().unwrap_or_default();
+        let current_highlight = Some((self.highlight.clone(), *layout));
+        if self.sent_highlight != current_highlight {
+            let Origin { line, note } = self.highlight.clone().unwrap_or_default();
             editor.set_lit(line, &note);
-            self.marked = wanted;
+            self.sent_highlight = current_highlight;
         }
         if takes_focus {
             editor.focus();
@@ -385,7 +386,7 @@ impl Component for Code {
         );
         let is_run = matches!(msg, Msg::Run | Msg::RunCase);
         if is_replaced || is_run {
-            self.rest = None;
+            self.check_timer = None;
         }
         // The editor also reports a text that we have just given it.
         let is_edit = matches!(&msg, Msg::Text(text) if *text != self.text);
@@ -410,7 +411,7 @@ impl Component for Code {
                 match self.load.take() {
                     Some(_) if is_hidden => {
                         let again = ctx.link().callback(|()| Msg::LoadEditor);
-                        self.load = Some(Timeout::new(REST_MS, move || again.emit(())));
+                        self.load = Some(Timeout::new(TYPING_PAUSE_MS, move || again.emit(())));
                     }
                     Some(_) => editor::load(ctx.link().callback(Msg::Editor)),
                     None => {}
@@ -420,7 +421,7 @@ impl Component for Code {
             Msg::Editor(loaded) => {
                 self.loaded = loaded;
                 if !loaded && std::mem::take(&mut self.wants_tests) {
-                    ctx.link().send_message(Msg::Unloaded);
+                    ctx.link().send_message(Msg::LoadFailed);
                 }
             }
             Msg::Text(text) => {
@@ -430,28 +431,28 @@ impl Component for Code {
                 storage::report(self.draft.edit(&Local, dom::now_ms(), &text));
                 self.text = text;
                 let link = ctx.link().clone();
-                self.rest = Some(Timeout::new(REST_MS, move || {
-                    link.send_message(Msg::Rested)
+                self.check_timer = Some(Timeout::new(TYPING_PAUSE_MS, move || {
+                    link.send_message(Msg::TypingPaused)
                 }));
             }
-            Msg::Rested => {
-                self.rest = None;
+            Msg::TypingPaused => {
+                self.check_timer = None;
                 let system = workspace.player.read(Session::system).name;
                 let notify = ctx.link().callback(Msg::Checked);
                 engine::check(system, self.text.clone(), notify);
                 return false;
             }
             Msg::Checked(fault) => {
-                if self.ran != self.text && self.last.fault != fault {
+                if self.last_run_text != self.text && self.last.fault != fault {
                     self.last = match fault {
-                        None => kept::Last::default(),
-                        Some(fault) => kept::Last {
-                            said: format!("Line {}", worded(&fault)),
+                        None => kept::RunOutcome::default(),
+                        Some(fault) => kept::RunOutcome {
+                            message: format!("Line {}", describe_error(&fault)),
                             fault: Some(fault),
-                            ..kept::Last::default()
+                            ..kept::RunOutcome::default()
                         },
                     };
-                    self.mark();
+                    self.mark_error();
                 }
             }
             Msg::Run => self.run(ctx, self.exercise(ctx).is_some()),
@@ -461,22 +462,24 @@ impl Component for Code {
                 self.editor.iter().for_each(Editor::stop_tests);
                 engine::stop();
             }
-            Msg::Load(place) => {
+            Msg::Load(index) => {
                 let choices = self.file.choices(&self.text);
-                if let Some((_, code)) = choices.into_iter().nth(place) {
+                if let Some((_, code)) = choices.into_iter().nth(index) {
                     self.show(code);
                     workspace.intend(Intent::Saw(self.text.clone()));
                 }
             }
             Msg::Design(code) => self.show(code),
             Msg::Resumed => {
-                self.is_resumed = (workspace.player)
-                    .read(|session| session.code() != self.text && self.file.takes(session.code()));
+                self.is_resumed = (workspace.player).read(|session| {
+                    session.code() != self.text && self.file.accepts(session.code())
+                });
             }
             Msg::Restore(code) => {
                 storage::report(self.draft.restore(&Local, &code));
                 self.show(code);
-                self.last = kept::Last::said("Version restored. Press Run to try it.");
+                self.last =
+                    kept::RunOutcome::with_message("Version restored. Press Run to try it.");
             }
             Msg::History(shows) => self.shows_history = shows,
             Msg::Reset => {
@@ -515,7 +518,9 @@ impl Component for Code {
                 self.draft.replace(&self.text);
                 storage::report(self.draft.edit(&Local, dom::now_ms(), &text));
                 self.display(text);
-                self.last = kept::Last::said("File opened. Your earlier code is in the history.");
+                self.last = kept::RunOutcome::with_message(
+                    "File opened. Your earlier code is in the history.",
+                );
             }
             Msg::Opened(Err(why)) => self.refused = Some(why),
             Msg::Download => {
@@ -532,16 +537,16 @@ impl Component for Code {
             Msg::Debug(evidence) => self.open_debugger(ctx, evidence),
             Msg::Debugger(request) => self.serve_debugger(ctx, &request),
             Msg::Continue => workspace.intend(Intent::Onward),
-            Msg::Unloaded => self.refused = Some(UNLOADED.to_owned()),
+            Msg::LoadFailed => self.refused = Some(LOAD_FAILED.to_owned()),
             Msg::Measure(msg) => {
-                if matches!(msg, measures::Msg::Luck) {
+                if matches!(msg, measures::Msg::MoreSeeds) {
                     self.tab = tabs::OUTPUT;
                     self.is_maximised = false;
                 }
                 self.measures.update(msg, workspace, ctx.link());
             }
-            Msg::Doing(doing) => self.doing = doing,
-            Msg::Came => {
+            Msg::EngineStatus(engine_status) => self.engine_status = engine_status,
+            Msg::RunEnded => {
                 // The measurements belong to another program.
                 self.measures.forget();
                 self.last = self.code_state.last().for_text(&self.text);
@@ -549,12 +554,12 @@ impl Component for Code {
                     let msg = measures::Msg::Design(design);
                     self.measures.update(msg, workspace, ctx.link());
                 }
-                self.ran.clone_from(&self.text);
-                self.mark();
+                self.last_run_text.clone_from(&self.text);
+                self.mark_error();
                 self.show_outcome();
             }
         }
-        self.lit = workspace.origin(&self.text);
+        self.highlight = workspace.origin(&self.text);
         true
     }
 
@@ -634,8 +639,9 @@ impl Code {
         // Skip an unchanged program, except in a programming lesson, whose step may be waiting for
         // it to be run.
         if is_same && !has_raised && !lesson.0.shows_program() && !is_exercise {
-            self.last =
-                kept::Last::said("This program has already run. Edit it, then run it again.");
+            self.last = kept::RunOutcome::with_message(
+                "This program has already run. Edit it, then run it again.",
+            );
             return;
         }
         if !self.file.is_protocol {
@@ -649,10 +655,11 @@ impl Code {
             // An edit that was undone may have cleared the error, so it is reported again.
             self.code_state.repeat_staged_error();
         } else if is_same && !is_exercise {
-            let words = "This program has already run. Edit it, or press Solution.";
-            self.code_state.report(kept::Last::said(words));
+            let notice = "This program has already run. Edit it, or press Solution.";
+            self.code_state
+                .report(kept::RunOutcome::with_message(notice));
         } else if is_same && self.last.fault.is_some() {
-            self.code_state.report(kept::Last::default());
+            self.code_state.report(kept::RunOutcome::default());
         }
         workspace.intend(Intent::Code(self.text.clone()));
     }
@@ -663,7 +670,7 @@ impl Code {
         self.draft = draft(&file, &text);
         self.file = file;
         self.editor = None;
-        self.rest = None;
+        self.check_timer = None;
         self.reads_protocol = false;
         self.shows_history = false;
         self.display(text);
@@ -675,10 +682,10 @@ impl Code {
             && !ctx.props().workspace.presenting
             && self.code_state.take_restored(&self.file.key())
             && self.file.is_given(&self.text)
-            && let Some(own) = Some(self.file.written()).filter(|own| !own.is_empty())
+            && let Some(latest) = Some(self.file.latest_text()).filter(|latest| !latest.is_empty())
         {
             ctx.link()
-                .send_message_batch(vec![Msg::Design(own), Msg::Resumed]);
+                .send_message_batch(vec![Msg::Design(latest), Msg::Resumed]);
         }
     }
 
@@ -706,22 +713,22 @@ impl Code {
         if let Some(editor) = &self.editor {
             editor.set_text(&self.text);
         }
-        self.last = kept::Last::default();
-        self.mark();
+        self.last = kept::RunOutcome::default();
+        self.mark_error();
     }
 
     /// Whether the error came from running the text, rather than from checking its syntax.
     fn has_failed(&self) -> bool {
-        self.last.fault.is_some() && self.ran == self.text
+        self.last.fault.is_some() && self.last_run_text == self.text
     }
 
-    /// Brings forward the error of a run that has failed, or the stage after one that worked.
+    /// Shows the error of a run that has failed, or the stage after one that worked.
     fn show_outcome(&mut self) {
-        let was_asked = std::mem::take(&mut self.awaits_run);
+        let was_requested = std::mem::take(&mut self.awaits_run);
         if self.has_failed() {
             self.tab_before_error.get_or_insert(self.tab);
             self.tab = tabs::OUTPUT;
-        } else if was_asked {
+        } else if was_requested {
             let before = self.tab_before_error.take().unwrap_or(self.tab);
             // Unless the learner is watching the output, the verdict is what matters now.
             self.tab = if before == tabs::API {
@@ -735,7 +742,7 @@ impl Code {
     }
 
     /// Marks what is wrong in the text.
-    fn mark(&self) {
+    fn mark_error(&self) {
         if let Some(editor) = &self.editor {
             editor.set_fault(self.last.fault.as_ref());
         }
@@ -752,7 +759,7 @@ impl Code {
 
     /// Whether there is something to stop.
     fn runs(&self) -> bool {
-        self.doing.runs || self.measures.runs()
+        self.engine_status.runs || self.measures.runs()
     }
 }
 

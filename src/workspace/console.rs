@@ -54,7 +54,7 @@ struct Content {
     /// The history entry shown in the field, counted from the most recent.
     recalled: usize,
     /// Completions for the current line.
-    offered: Vec<String>,
+    completions: Vec<String>,
     field: NodeRef,
     log: NodeRef,
 }
@@ -75,7 +75,7 @@ impl Component for Content {
             console,
             is_leaving: false,
             recalled: 0,
-            offered: Vec::new(),
+            completions: Vec::new(),
             field: NodeRef::default(),
             log: NodeRef::default(),
         }
@@ -103,7 +103,7 @@ impl Component for Content {
                 let text = self.typed();
                 self.write("");
                 self.recalled = 0;
-                self.offered.clear();
+                self.completions.clear();
                 self.console.enter(&text);
                 self.turn(ctx);
                 // A queued line would wait for ever behind a command whose time is paused.
@@ -149,8 +149,8 @@ impl Component for Content {
                  that change the run are added to the timeline.",
             )
         });
-        let offered = (!self.offered.is_empty())
-            .then(|| el("p").class("muted").text(self.offered.join("   ")));
+        let completions = (!self.completions.is_empty())
+            .then(|| el("p").class("muted").text(self.completions.join("   ")));
         let log = el("div")
             .class("console-log")
             .id("console-log")
@@ -186,7 +186,7 @@ impl Component for Content {
             .class("console")
             .child(log)
             .child_some(queued(&self.console))
-            .child_some(offered)
+            .child_some(completions)
             .child(
                 el("div")
                     .class("console-line")
@@ -249,7 +249,7 @@ impl Content {
                     [only] => self.write(&format!("{}{only} ", &text[..begin])),
                     _ => {}
                 }
-                self.offered = if words.len() > 1 { words } else { Vec::new() };
+                self.completions = if words.len() > 1 { words } else { Vec::new() };
             }
             _ => return false,
         }
@@ -281,7 +281,8 @@ impl Content {
     }
 }
 
-/// The lines that wait, outside the log, so that a long answer cannot push them out of sight.
+/// The queued lines. They are shown outside the log, so that a long answer cannot push them out of
+/// sight.
 fn queued(console: &Console) -> Option<El> {
     let mut lines = console.queued();
     let next = el("kbd")
@@ -291,12 +292,12 @@ fn queued(console: &Console) -> Option<El> {
         0 => String::new(),
         count => format!(" and {count} more"),
     };
-    let words = el("p")
+    let status = el("p")
         .class("muted")
         .id("console-queued")
         .set("role", "status");
     Some(
-        words
+        status
             .child(el("span").text("Queued until this command ends: "))
             .child(next)
             .child(el("span").text(more)),

@@ -19,7 +19,7 @@ pub struct File {
 }
 
 impl File {
-    /// An empty one.
+    /// Creates an empty file.
     pub fn new() -> Self {
         Self {
             parts: Array::new(),
@@ -73,13 +73,13 @@ pub fn save(name: &str, blob: &Blob) -> bool {
     link.is_some()
 }
 
-/// A run's file name, such as `faultline-gossip-seed7-ring.svg`. `what` distinguishes files of one
-/// kind, and may be empty.
-pub fn name(session: &Session, what: &str, extension: &str) -> String {
+/// A run's file name, such as `faultline-gossip-seed7-ring.svg`. `qualifier` distinguishes files of
+/// one kind, and may be empty.
+pub fn name(session: &Session, qualifier: &str, extension: &str) -> String {
     let system = session.system().name;
     let seed = session.seed();
-    let dash = if what.is_empty() { "" } else { "-" };
-    let what: String = what
+    let dash = if qualifier.is_empty() { "" } else { "-" };
+    let qualifier: String = qualifier
         .chars()
         .map(|c| {
             if c.is_ascii_alphanumeric() {
@@ -89,5 +89,5 @@ pub fn name(session: &Session, what: &str, extension: &str) -> String {
             }
         })
         .collect();
-    format!("faultline-{system}-seed{seed}{dash}{what}.{extension}")
+    format!("faultline-{system}-seed{seed}{dash}{qualifier}.{extension}")
 }

@@ -23,8 +23,8 @@ pub fn latest(lab: &Lab) -> El {
         .child(list)
 }
 
-fn event((at, words): (Time, String)) -> El {
+fn event((at, text): (Time, String)) -> El {
     el("li")
         .child(el("time").text(clock::seconds(at.as_nanos())))
-        .child(el("span").text(words))
+        .child(el("span").text(text))
 }

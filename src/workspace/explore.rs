@@ -13,17 +13,17 @@ use faultline_systems::text::grouped;
 use yew::prelude::*;
 
 use super::clock;
-use super::code::wire::{self, Heard, Wire};
+use super::code::wire::{self, WorkerConnection, WorkerEvent};
 use super::faults::has_python_nodes;
 use super::intent::{Intent, Workspace};
 use super::puzzles;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 
-/// How long a search goes on if nobody stops it, seconds.
-const SEARCH_S: f64 = 60.0;
+/// How long a search goes on if nobody stops it.
+const MAX_SEARCH_SECONDS: f64 = 60.0;
 
-/// The search.
+/// Renders the search's controls and the puzzles.
 pub fn content(workspace: &Workspace) -> Html {
     html! { <Explore workspace={workspace.clone()} /> }
 }
@@ -35,7 +35,7 @@ struct Props {
 
 #[derive(Default)]
 struct Explore {
-    /// Which run, of those side by side.
+    /// The index of the pane whose run is searched.
     pane: usize,
     /// The index of the chosen invariant.
     property: usize,
@@ -53,7 +53,7 @@ enum State {
     #[default]
     Idle,
     /// A search in progress, with its start time in milliseconds. Dropping the wire ends it.
-    Searching(Wire, Box<ExploreRequest>, f64),
+    Searching(WorkerConnection, Box<ExploreRequest>, f64),
     Over,
     Failed(String),
 }
@@ -64,8 +64,8 @@ enum Msg {
     Fault(FaultKind),
     Start,
     Stop,
-    Heard(Heard),
-    HeardOfDesign(Heard<Result<Box<Findings>, String>>),
+    WorkerEvent(WorkerEvent),
+    DesignEvent(WorkerEvent<Result<Box<Findings>, String>>),
 }
 
 impl Component for Explore {
@@ -74,7 +74,7 @@ impl Component for Explore {
 
     fn create(ctx: &Context<Self>) -> Self {
         let player = &ctx.props().workspace.player;
-        let puzzles = player.read(puzzles::kept);
+        let puzzles = player.read(puzzles::load);
         player.read(|session| puzzles::confirm(session, &puzzles));
         Self {
             puzzles,
@@ -115,13 +115,13 @@ impl Component for Explore {
             }
             Msg::Start => self.start(ctx),
             Msg::Stop => self.finish(workspace),
-            Msg::Heard(heard) => self.hear(workspace, heard),
-            Msg::HeardOfDesign(heard) => {
-                if was_searching && let Heard::EngineReply(_, Ok(findings)) = &heard {
+            Msg::WorkerEvent(event) => self.handle_event(workspace, event),
+            Msg::DesignEvent(event) => {
+                if was_searching && let WorkerEvent::EngineReply(_, Ok(findings)) = &event {
                     let extent = findings.extent().join(" ");
                     self.verdict = Some(format!("{} {extent}", findings.heading()));
                 }
-                self.hear(workspace, as_engine_reply(heard));
+                self.handle_event(workspace, as_engine_reply(event));
             }
         }
         if matches!(self.state, State::Searching(..)) != was_searching {
@@ -238,33 +238,35 @@ impl Explore {
         self.verdict = None;
         let link = ctx.link().clone();
         let wire = if workspace.player.read(Session::system).takes_design() {
-            Wire::without_python(move |heard| link.send_message(Msg::HeardOfDesign(heard)))
+            WorkerConnection::without_python(move |event| {
+                link.send_message(Msg::DesignEvent(event))
+            })
         } else {
-            Wire::new(move |heard| link.send_message(Msg::Heard(heard)))
+            WorkerConnection::new(move |event| link.send_message(Msg::WorkerEvent(event)))
         };
         self.state = match wire {
             Some(mut wire) => {
                 wire.send(&EngineRequest::Explore(request.clone()));
                 State::Searching(wire, Box::new(request), dom::clock_ms())
             }
-            None => State::Failed(wire::lost().to_owned()),
+            None => State::Failed(wire::start_error().to_owned()),
         };
     }
 
     /// Handles a message from the engine, and continues the search.
-    fn hear(&mut self, workspace: &Workspace, heard: Heard) {
+    fn handle_event(&mut self, workspace: &Workspace, event: WorkerEvent) {
         let State::Searching(wire, request, since_ms) = &mut self.state else {
             return;
         };
-        self.state = match heard {
-            Heard::Loading(_) => {
+        self.state = match event {
+            WorkerEvent::Loading(_) => {
                 // The download is not part of the search's time.
                 *since_ms = dom::clock_ms();
                 return;
             }
-            Heard::Done(_) => return,
-            Heard::EngineReply(_, EngineReply::Explored(Ok(explored))) => {
-                let is_late = dom::clock_ms() - *since_ms > SEARCH_S * 1_000.0;
+            WorkerEvent::Progress(_) => return,
+            WorkerEvent::EngineReply(_, EngineReply::Explored(Ok(explored))) => {
+                let is_late = dom::clock_ms() - *since_ms > MAX_SEARCH_SECONDS * 1_000.0;
                 self.explored = explored;
                 if self.explored.is_over || is_late {
                     return self.finish(workspace);
@@ -272,9 +274,9 @@ impl Explore {
                 wire.send(&EngineRequest::Explore((**request).clone()));
                 return;
             }
-            Heard::EngineReply(_, EngineReply::Explored(Err(why))) => State::Failed(why),
-            Heard::EngineReply(..) => State::Failed(wire::OTHER_VERSION.to_owned()),
-            Heard::Failed(failure) => State::Failed(failure.sentence()),
+            WorkerEvent::EngineReply(_, EngineReply::Explored(Err(why))) => State::Failed(why),
+            WorkerEvent::EngineReply(..) => State::Failed(wire::OTHER_VERSION.to_owned()),
+            WorkerEvent::Failed(failure) => State::Failed(failure.sentence()),
         };
     }
 
@@ -330,13 +332,13 @@ impl Explore {
         let bar = since_ms.map(|since_ms| {
             el("progress")
                 .set("aria-label", "Search time")
-                .set("max", SEARCH_S.to_string())
+                .set("max", MAX_SEARCH_SECONDS.to_string())
                 .set(
                     "value",
                     ((dom::clock_ms() - since_ms) / 1_000.0).to_string(),
                 )
         });
-        let said = match (&self.state, found) {
+        let status = match (&self.state, found) {
             (State::Idle, _) => {
                 "Tries fault schedules until it finds one that violates the invariant.".to_owned()
             }
@@ -379,21 +381,21 @@ impl Explore {
                     .id("explored")
                     .set("role", "status")
                     .set("aria-live", live)
-                    .text(said),
+                    .text(status),
             )
     }
 }
 
 /// Converts the reply of a design's search, which has its own type, to the engine's equivalent.
-fn as_engine_reply(heard: Heard<Result<Box<Findings>, String>>) -> Heard {
-    match heard {
-        Heard::Loading(loading) => Heard::Loading(loading),
-        Heard::Done(share) => Heard::Done(share),
-        Heard::EngineReply(id, findings) => {
+fn as_engine_reply(event: WorkerEvent<Result<Box<Findings>, String>>) -> WorkerEvent {
+    match event {
+        WorkerEvent::Loading(loading) => WorkerEvent::Loading(loading),
+        WorkerEvent::Progress(share) => WorkerEvent::Progress(share),
+        WorkerEvent::EngineReply(id, findings) => {
             let explored = findings.map(|findings| findings.explored);
-            Heard::EngineReply(id, EngineReply::Explored(explored))
+            WorkerEvent::EngineReply(id, EngineReply::Explored(explored))
         }
-        Heard::Failed(failure) => Heard::Failed(failure),
+        WorkerEvent::Failed(failure) => WorkerEvent::Failed(failure),
     }
 }
 

@@ -14,7 +14,7 @@ pub struct Frames(Rc<Inner>);
 struct Inner {
     work: RefCell<Box<dyn FnMut() -> bool>>,
     on_frame: RefCell<Option<Closure<dyn FnMut()>>>,
-    asked: Cell<Option<i32>>,
+    request_id: Cell<Option<i32>>,
 }
 
 impl Frames {
@@ -24,53 +24,54 @@ impl Frames {
         let inner = Rc::new(Inner {
             work: RefCell::new(Box::new(work)),
             on_frame: RefCell::new(None),
-            asked: Cell::new(None),
+            request_id: Cell::new(None),
         });
         let weak = Rc::downgrade(&inner);
-        *inner.on_frame.borrow_mut() = Some(Closure::new(move || turn(&weak)));
+        *inner.on_frame.borrow_mut() = Some(Closure::new(move || run_frame(&weak)));
         Self(inner)
     }
 
     /// Schedules the work for the next frame.
     pub fn wake(&self) {
-        self.0.ask();
+        self.0.request_frame();
     }
 }
 
 impl Inner {
-    fn ask(&self) {
-        if self.asked.get().is_some() {
+    fn request_frame(&self) {
+        if self.request_id.get().is_some() {
             return;
         }
         if let Some(on_frame) = &*self.on_frame.borrow() {
-            let asked = dom::window().request_animation_frame(on_frame.as_ref().unchecked_ref());
-            self.asked.set(asked.ok());
+            let request_id =
+                dom::window().request_animation_frame(on_frame.as_ref().unchecked_ref());
+            self.request_id.set(request_id.ok());
         }
     }
 }
 
-fn turn(inner: &Weak<Inner>) {
+fn run_frame(inner: &Weak<Inner>) {
     if let Some(inner) = inner.upgrade() {
-        inner.asked.set(None);
+        inner.request_id.set(None);
         if (inner.work.borrow_mut())() {
-            inner.ask();
+            inner.request_frame();
         }
     }
 }
 
 impl Drop for Frames {
     fn drop(&mut self) {
-        if let Some(asked) = self.0.asked.take() {
-            let _ = dom::window().cancel_animation_frame(asked);
+        if let Some(request_id) = self.0.request_id.take() {
+            let _ = dom::window().cancel_animation_frame(request_id);
         }
     }
 }
 
-/// Calls `bite` until the work is done or `budget_ms` has passed. Returns true if it is done.
-pub fn within(budget_ms: f64, mut bite: impl FnMut() -> bool) -> bool {
+/// Calls `step` until the work is done or `budget_ms` has passed. Returns true if it is done.
+pub fn within(budget_ms: f64, mut step: impl FnMut() -> bool) -> bool {
     let start_ms = dom::clock_ms();
     loop {
-        if bite() {
+        if step() {
             return true;
         }
         if dom::clock_ms() - start_ms >= budget_ms {

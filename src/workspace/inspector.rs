@@ -31,7 +31,7 @@ pub fn inspector(workspace: &Workspace) -> Html {
         _ => match workspace.seen() {
             Some(Seen::Node(report)) => node(workspace, &report).into(),
             Some(Seen::Message(report)) => message(workspace, &report).into(),
-            None => gone(workspace).into(),
+            None => missing(workspace).into(),
         },
     }
 }
@@ -84,7 +84,7 @@ fn node(workspace: &Workspace, report: &NodeReport) -> El {
         let lab = session.lab(workspace.selected.pane);
         (session.now(), lab.line_of(&report.name))
     });
-    let made = line.map_or_else(String::new, |line| {
+    let origin = line.map_or_else(String::new, |line| {
         format!("; created by line {line} of your program")
     });
     let faults = to_node(report);
@@ -95,10 +95,10 @@ fn node(workspace: &Workspace, report: &NodeReport) -> El {
     selected(
         workspace,
         node_name(&report.name),
-        format!("{status}{speed}{made}"),
+        format!("{status}{speed}{origin}"),
     )
     .child(buttons(workspace, &faults))
-    .child(slow(workspace, report))
+    .child(slowdown_field(workspace, report))
     .child_some(offset(workspace, report))
     .children([
         facts("State", &report.state, memory),
@@ -110,7 +110,7 @@ fn node(workspace: &Workspace, report: &NodeReport) -> El {
 fn message(workspace: &Workspace, report: &MessageReport) -> El {
     let now = workspace.player.read(|session| session.now());
     let copy = if report.copy { ", duplicate" } else { "" };
-    let way = format!("{} → {}{copy}", report.from, report.to);
+    let route = format!("{} → {}{copy}", report.from, report.to);
     let time = |at: Time| clock::long(at.as_nanos());
     let arrives = report.arrives.map(time);
     let (label, end) = match (&report.end, arrives) {
@@ -125,7 +125,7 @@ fn message(workspace: &Workspace, report: &MessageReport) -> El {
         ("sent".into(), time(report.sent).into()),
         (label.into(), end.into()),
     ];
-    selected(workspace, report.kind.to_string(), way)
+    selected(workspace, report.kind.to_string(), route)
         .child(buttons(workspace, &to_message(report)))
         .child(delay(workspace, report))
         .children([
@@ -144,7 +144,7 @@ fn mark(workspace: &Workspace, id: &str) -> El {
         commands.find(|command| command.id == number)
     });
     let Some(command) = command else {
-        return happened(workspace, id).unwrap_or_else(|| gone(workspace));
+        return trace_entry(workspace, id).unwrap_or_else(|| missing(workspace));
     };
     let now = workspace.player.read(|session| session.now());
     let what = match &command.refused {
@@ -157,7 +157,7 @@ fn mark(workspace: &Workspace, id: &str) -> El {
 }
 
 /// An event that no command caused: a trace entry, with an id such as "e120".
-fn happened(workspace: &Workspace, id: &str) -> Option<El> {
+fn trace_entry(workspace: &Workspace, id: &str) -> Option<El> {
     let number: u64 = id.strip_prefix('e')?.parse().ok()?;
     let pane = workspace.selected.pane;
     let entry = workspace.player.read(|session| {
@@ -171,12 +171,12 @@ fn happened(workspace: &Workspace, id: &str) -> Option<El> {
     } else {
         entry.label.to_string()
     };
-    let whose = entry.node.as_deref().map(node_name).unwrap_or_default();
-    Some(selected(workspace, what, at).child(el("p").text(whose)))
+    let node = entry.node.as_deref().map(node_name).unwrap_or_default();
+    Some(selected(workspace, what, at).child(el("p").text(node)))
 }
 
 /// The placeholder for a selection that does not exist at this time.
-fn gone(workspace: &Workspace) -> El {
+fn missing(workspace: &Workspace) -> El {
     let title = match &workspace.selected.what {
         Selection::Node(name) => node_name(name),
         Selection::Message(id) => format!("Message {id}"),
@@ -202,9 +202,9 @@ fn fault_button(workspace: &Workspace, fault: &Fault) -> El {
         Err(why) => Intent::Refuse(format!("{}: {why}", fault.label)),
     };
     let why = fault.command.as_ref().err().cloned();
-    let said = why.as_ref().map(|why| {
-        let words = format!(" ({why})");
-        el("span").class("said").text(words)
+    let spoken_reason = why.as_ref().map(|why| {
+        let reason = format!(" ({why})");
+        el("span").class("said").text(reason)
     });
     let title = match (&why, fault.key) {
         (Some(why), _) => why.clone(),
@@ -219,19 +219,19 @@ fn fault_button(workspace: &Workspace, fault: &Fault) -> El {
         .set_some("aria-disabled", why.is_some().then_some("true"))
         .on_click(workspace.on_intent.reform(move |_| intent.clone()))
         .text(fault.label)
-        .child_some(said)
+        .child_some(spoken_reason)
 }
 
-fn slow(workspace: &Workspace, report: &NodeReport) -> El {
+fn slowdown_field(workspace: &Workspace, report: &NodeReport) -> El {
     let option = |factor: &f64| {
-        let words = match factor {
+        let text = match factor {
             1.0 => "normal".to_owned(),
             factor => format!("× {factor}"),
         };
         el("option")
             .set("value", factor.to_string())
             .flag("selected", *factor == report.slowness)
-            .text(words)
+            .text(text)
     };
     let name = report.name.clone();
     let on_change = workspace.on_intent.reform(move |event: Event| {
@@ -265,7 +265,7 @@ fn offset(workspace: &Workspace, report: &NodeReport) -> Option<El> {
         let form = event.target_unchecked_into::<Element>();
         Intent::Place {
             at: None,
-            text: format!("offset {name} {}ms", given(&form, "#offset-ms")),
+            text: format!("offset {name} {}ms", field_value(&form, "#offset-ms")),
         }
     });
     let label = el("label").set("for", "offset-ms").text("Clock offset");
@@ -294,7 +294,7 @@ fn delay(workspace: &Workspace, report: &MessageReport) -> El {
         let form = event.target_unchecked_into::<Element>();
         Intent::Place {
             at: None,
-            text: format!("delay {id} {}ms", given(&form, "#delay-ms")),
+            text: format!("delay {id} {}ms", field_value(&form, "#delay-ms")),
         }
     });
     let label = el("label").set("for", "delay-ms").text("Delay by");
@@ -330,7 +330,7 @@ pub fn number(id: &'static str, min: &'static str, max: u32, step: &'static str)
 }
 
 /// The value of a form's field.
-pub fn given(form: &Element, selector: &str) -> String {
+pub fn field_value(form: &Element, selector: &str) -> String {
     let field = form.query_selector(selector).ok().flatten();
     let field = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
     field.map(|field| field.value()).unwrap_or_default()
@@ -360,14 +360,14 @@ fn readable(value: &str) -> String {
 
 fn timers(timers: &[TimerReport], now: Time) -> El {
     let line = |timer: &TimerReport| {
-        let carried = timer
+        let fields_text = timer
             .fields
             .iter()
             .map(|(name, value)| format!(" {name} {}", clock::abridged(value)));
         let name = match &timer.fields[..] {
             // A Python program's timer goes by the name that the program gave it.
             [(field, name)] if &**field == "name" => name.to_string(),
-            _ => format!("{}{}", timer.name, carried.collect::<String>()),
+            _ => format!("{}{}", timer.name, fields_text.collect::<String>()),
         };
         let left = match timer.due.since(now).as_nanos() {
             0 => "due".to_owned(),

@@ -15,8 +15,8 @@ use super::player::Player;
 
 /// The selection for a session's command in a pane, which has its own ids for commands.
 pub fn mark_of(player: &Player, pane: usize, command: u64) -> Option<Selection> {
-    let own = player.read(|session| session.id_in_pane(command, pane))?;
-    Some(Selection::Mark(own.to_string().into()))
+    let id = player.read(|session| session.id_in_pane(command, pane))?;
+    Some(Selection::Mark(id.to_string().into()))
 }
 
 /// The context that is passed to each of the workspace's components.
@@ -28,7 +28,7 @@ pub struct Workspace {
     pub moment: u64,
     /// The current selection.
     pub selected: Selected,
-    /// The run whose cluster the stage shows.
+    /// The index of the pane whose cluster the stage shows.
     pub followed: usize,
     /// The reader is setting up a partition.
     pub cutting: bool,

@@ -101,27 +101,28 @@ impl Reader {
         if event.default_prevented() || closes_definition || is_unwanted {
             return;
         }
-        let Some(target) = target_of(event).filter(|target| keeps(target, &key.name, press)) else {
+        let Some(target) = target_of(event).filter(|target| needs_key(target, &key.name, press))
+        else {
             return self.send(event, &key, press);
         };
         let was_clicked = self.clicked.borrow().as_ref() == Some(&target);
-        let is_in_room = mode.has_remote && target.matches("button") == Ok(true);
-        let is_main = is_in_room && target.id() == "go";
-        if (was_clicked || is_main) && (press == Press::Play || is_in_room) {
+        let is_presenter_button = mode.has_remote && target.matches("button") == Ok(true);
+        let is_main = is_presenter_button && target.id() == "go";
+        if (was_clicked || is_main) && (press == Press::Play || is_presenter_button) {
             // After a click on Back, Space is meant to play rather than to go back once more.
             self.send(event, &key, press);
-        } else if is_in_room && !self.keyboard.borrow_mut().accepts(&key, press, mode) {
+        } else if is_presenter_button && !self.keyboard.borrow_mut().accepts(&key, press, mode) {
             event.prevent_default();
         }
     }
 
     fn send(&self, event: &Event, key: &Key, press: Press) {
         event.prevent_default();
-        let is_meant = self
+        let is_accepted = self
             .keyboard
             .borrow_mut()
             .accepts(key, press, self.mode.get());
-        if is_meant {
+        if is_accepted {
             self.on_press.emit(press);
         }
     }
@@ -154,7 +155,7 @@ fn key_of(event: &Event) -> Option<Key> {
 }
 
 /// Whether an element needs the key for itself.
-fn keeps(target: &Element, key: &str, press: Press) -> bool {
+fn needs_key(target: &Element, key: &str, press: Press) -> bool {
     if target.matches(".vote input") == Ok(true) {
         // A vote total takes only digits, so the panels' letter keys and a remote control still
         // work in its field.

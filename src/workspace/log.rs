@@ -47,7 +47,7 @@ enum Msg {
     Filter(Filter),
     /// The search text changed.
     Search(String),
-    /// To the next match, or the one before.
+    /// Go to the next match if true, or else to the previous one.
     Match(bool),
     /// Show another pane.
     Pane(usize),
@@ -64,11 +64,11 @@ enum Msg {
 struct Content {
     pane: usize,
     book: Rc<RefCell<Book>>,
-    beside: SidePicture,
+    side_picture: SidePicture,
     /// The selected entry.
     current: Option<u64>,
     /// The last selection that was made here.
-    own: Option<Selected>,
+    own_selection: Option<Selected>,
     table: Table,
     body: NodeRef,
     _listeners: Vec<EventListener>,
@@ -88,13 +88,13 @@ impl Component for Content {
             _ => selected.pane.min(panes - 1),
         };
         let book = Rc::new(RefCell::new(Book::default()));
-        let beside = read_beside(ctx, pane, &book);
+        let side_picture = read_in_frames(ctx, pane, &book);
         let mut content = Self {
             pane,
             book,
-            beside,
+            side_picture,
             current: None,
-            own: None,
+            own_selection: None,
             table: Table::default(),
             body: NodeRef::default(),
             _listeners: Vec::new(),
@@ -112,7 +112,7 @@ impl Component for Content {
                 self.show_pane(ctx, selected.pane);
             }
             self.update_book(ctx);
-            if self.own.as_ref() != Some(selected) {
+            if self.own_selection.as_ref() != Some(selected) {
                 self.find_selected(ctx);
             }
         } else {
@@ -124,7 +124,7 @@ impl Component for Content {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Read | Msg::Resized => {}
-            Msg::Scrolled => return self.table.look(&self.body),
+            Msg::Scrolled => return self.table.update_range(&self.body),
             Msg::Filter(filter) => {
                 let needle = self.book.borrow().needle().to_owned();
                 self.ask(ctx, filter, &needle);
@@ -180,7 +180,7 @@ impl Component for Content {
         let book = self.book.borrow();
         let selected = &workspace.selected;
         let what = (selected.pane == self.pane).then_some(&selected.what);
-        let shown = table::Shown {
+        let contents = table::Contents {
             rows: &rows,
             count: book.count(),
             current: self.current,
@@ -188,14 +188,14 @@ impl Component for Content {
             needle: book.needle(),
         };
         let current = self.current.and_then(|id| {
-            let own = rows.iter().find(|(_, entry)| entry.id == id);
-            own.map(|(_, entry)| entry)
+            let visible_entry = rows.iter().find(|(_, entry)| entry.id == id);
+            visible_entry.map(|(_, entry)| entry)
         });
         el("div")
             .class("log")
             .child(tools::tools(ctx, self.pane, current))
             .child(tools::search(ctx, self.pane, &book, self.current))
-            .child(self.table.view(&self.body, &shown))
+            .child(self.table.view(&self.body, &contents))
             .into()
     }
 }
@@ -206,7 +206,7 @@ fn lab_of(session: &Session, pane: usize) -> &Lab {
 }
 
 /// Reads the trace during the player's frames, and shows the log when it is complete.
-fn read_beside(ctx: &Context<Content>, pane: usize, book: &Rc<RefCell<Book>>) -> SidePicture {
+fn read_in_frames(ctx: &Context<Content>, pane: usize, book: &Rc<RefCell<Book>>) -> SidePicture {
     let player = ctx.props().workspace.player.clone();
     let read = player.clone();
     let link = ctx.link().clone();
@@ -235,22 +235,22 @@ fn listen(ctx: &Context<Content>, body: &HtmlElement) -> Vec<EventListener> {
     let scroll = EventListener::new(body, "scroll", move |_| link.send_message(Msg::Scrolled));
     let link = ctx.link().clone();
     let click = EventListener::new(body, "click", move |event| {
-        if let Some(id) = named(event, "data-cause") {
+        if let Some(id) = id_in_attribute(event, "data-cause") {
             link.send_message(Msg::Cause(id));
-        } else if let Some(id) = named(event, "data-id") {
+        } else if let Some(id) = id_in_attribute(event, "data-id") {
             link.send_message(Msg::Choose(id));
         }
     });
     let link = ctx.link().clone();
     let double = EventListener::new(body, "dblclick", move |event| {
-        if let Some(id) = named(event, "data-id") {
+        if let Some(id) = id_in_attribute(event, "data-id") {
             link.send_message(Msg::Go(id));
         }
     });
     let link = ctx.link().clone();
     let key = EventListener::new_with_options(body, "keydown", options, move |event| {
         if let Some(event) = event.dyn_ref::<KeyboardEvent>()
-            && table::means(event)
+            && table::handles_key(event)
         {
             event.prevent_default();
             link.send_message(Msg::Key(event.clone()));
@@ -260,7 +260,7 @@ fn listen(ctx: &Context<Content>, body: &HtmlElement) -> Vec<EventListener> {
 }
 
 /// The number in the named attribute of the nearest element around an event's target.
-fn named(event: &Event, name: &str) -> Option<u64> {
+fn id_in_attribute(event: &Event, name: &str) -> Option<u64> {
     let event = event.dyn_ref::<MouseEvent>()?;
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let element = target.closest(&format!("[{name}]")).ok()??;
@@ -278,7 +278,7 @@ impl Content {
 
     fn update_book(&mut self, ctx: &Context<Self>) {
         if self.with_lab(ctx, |lab, book| book.update(lab)) {
-            self.beside.repaint();
+            self.side_picture.repaint();
         }
     }
 
@@ -301,7 +301,7 @@ impl Content {
         let mut book = Book::default();
         book.ask(filter, &needle);
         self.book = Rc::new(RefCell::new(book));
-        self.beside = read_beside(ctx, pane, &self.book);
+        self.side_picture = read_in_frames(ctx, pane, &self.book);
     }
 
     fn row_of_current(&self) -> Option<usize> {
@@ -324,7 +324,7 @@ impl Content {
             pane: self.pane,
             what,
         };
-        self.own = Some(selected.clone());
+        self.own_selection = Some(selected.clone());
         ctx.props().workspace.intend(Intent::Select(selected));
     }
 
@@ -334,8 +334,8 @@ impl Content {
         let placed = self.with_lab(ctx, |lab, _| {
             let mut placed = lab.commands();
             placed.retain(|command| command.at == entry.at);
-            let own = placed.iter().find(|command| *command.text == *entry.label);
-            own.or(placed.first()).map(|command| command.id)
+            let exact = placed.iter().find(|command| *command.text == *entry.label);
+            exact.or(placed.first()).map(|command| command.id)
         });
         match placed {
             Some(id) => id.to_string().into(),
@@ -346,8 +346,8 @@ impl Content {
     fn go_to_cause(&mut self, ctx: &Context<Self>, id: u64) {
         let cause = self.entry(ctx, id).and_then(|entry| entry.cause);
         let Some(cause) = cause else {
-            let words = "This event has no cause in the log.".to_owned();
-            ctx.props().workspace.intend(Intent::Say(words));
+            let message = "This event has no cause in the log.".to_owned();
+            ctx.props().workspace.intend(Intent::Say(message));
             return;
         };
         if self.book.borrow().row(cause).is_none() {

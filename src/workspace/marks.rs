@@ -23,30 +23,30 @@ use crate::app::part::Part;
 use crate::lesson_page::playground::Playground;
 
 /// Pixels that a pointer moves before a press becomes a drag.
-const DRAG_FROM: f64 = 4.0;
+const DRAG_THRESHOLD_PX: f64 = 4.0;
 /// Approximate width in pixels of one letter of a mark's label, beside its stem.
-const LETTER: f64 = 7.2;
+const LETTER_WIDTH_PX: f64 = 7.2;
 /// Marks closer than this, in pixels, have no room for a label and are grouped.
 const GROUP_WITHIN: f64 = 48.0;
 
 /// The properties violated up to the cursor, each with the time of its violation.
-fn broken(session: &Session) -> Vec<(u64, &'static str)> {
+fn violations(session: &Session) -> Vec<(u64, &'static str)> {
     // The studio counts violations in its results. Marks for them would hide the fault just before.
     if session.system().takes_design() {
         return Vec::new();
     }
     let panes = (0..session.pane_count()).map(|pane| session.lab(pane));
     let rules = panes.flat_map(|lab| lab.properties());
-    let broken = rules.filter_map(|rule| match rule.state {
+    let violations = rules.filter_map(|rule| match rule.state {
         PropertyState::Violated { at } => Some((at.as_nanos(), rule.text)),
         _ => None,
     });
-    broken.collect()
+    violations.collect()
 }
 
 /// Whether there is anything to mark.
 pub fn any(session: &Session) -> bool {
-    session.has_commands() || !broken(session).is_empty()
+    session.has_commands() || !violations(session).is_empty()
 }
 
 /// The marks.
@@ -81,13 +81,13 @@ struct Handles {
     moved: UseStateHandle<Option<u64>>,
     /// The mark that was edited or moved last. It is never grouped, because it would lose the
     /// focus.
-    in_hand: UseStateHandle<Option<u64>>,
+    active: UseStateHandle<Option<u64>>,
 }
 
 #[component]
 fn Marks(props: &Props) -> Html {
     let player = &props.workspace.player;
-    let (commands, broken) = player.read(|session| (session.commands(), broken(session)));
+    let (commands, violations) = player.read(|session| (session.commands(), violations(session)));
     let end = player.read(|session| session.end().as_nanos().max(1));
     let handles = Handles {
         workspace: props.workspace.clone(),
@@ -96,7 +96,7 @@ fn Marks(props: &Props) -> Html {
         open: use_state(|| None),
         drag: use_state(|| None),
         moved: use_state(|| None),
-        in_hand: use_state(|| None),
+        active: use_state(|| None),
     };
     let width = use_state(|| 0.0);
     {
@@ -136,37 +136,37 @@ fn Marks(props: &Props) -> Html {
         .iter()
         .map(|placed| part(placed.at.as_nanos()) * *width)
         .collect();
-    let in_hand = commands
+    let active = commands
         .iter()
-        .position(|placed| Some(placed.id) == *handles.in_hand);
-    let groups = layout::groups(&pixels, GROUP_WITHIN, in_hand);
+        .position(|placed| Some(placed.id) == *handles.active);
+    let groups = layout::groups(&pixels, GROUP_WITHIN, active);
     let times: Vec<f64> = groups
         .iter()
         .map(|group| handles.time_of(&commands[group[0]]))
-        .chain(broken.iter().map(|(at, _)| *at))
+        .chain(violations.iter().map(|(at, _)| *at))
         .map(part)
         .collect();
     let places = layout::places(&times, *width, side);
     let marks = groups.iter().zip(&places).map(|(members, &place)| {
         let after = places.iter().copied().filter(|other| *other > place);
-        let room = after.fold(*width, f64::min) - place;
+        let max_width = after.fold(*width, f64::min) - place;
         let members = &commands[members[0]..][..members.len()];
         let content = match members {
-            [placed] => handles.movable(mark(&handles, placed, room), placed),
-            _ => group::view(&handles, members, room),
+            [placed] => handles.movable(mark(&handles, placed, max_width), placed),
+            _ => group::view(&handles, members, max_width),
         };
         el("li")
             .number_key(members[0].id)
             .set("style", format!("left:{place:.1}px"))
             .child(content)
     });
-    let broken = broken.iter().zip(&places[groups.len()..]);
-    let broken = broken.enumerate().map(|(index, ((at, rule), place))| {
+    let violations = violations.iter().zip(&places[groups.len()..]);
+    let violations = violations.enumerate().map(|(index, ((at, rule), place))| {
         // These keys count down from `u64::MAX`, so they never clash with command ids, which start
         // at one.
-        broken_mark(&handles, *at, rule, *place).number_key(u64::MAX - index as u64)
+        violation_mark(&handles, *at, rule, *place).number_key(u64::MAX - index as u64)
     });
-    let marks: Vec<_> = marks.chain(broken).collect();
+    let marks: Vec<_> = marks.chain(violations).collect();
     let stems = groups.iter().zip(&times).map(|(members, part)| {
         el("i")
             .class_if("stem", commands[members[0]].refused.is_some(), "refused")
@@ -207,21 +207,21 @@ fn Marks(props: &Props) -> Html {
     }
 }
 
-fn fits(words: &str, room: f64) -> bool {
-    words.len() as f64 * LETTER + 14.0 <= room
+fn fits(text: &str, max_width: f64) -> bool {
+    text.len() as f64 * LETTER_WIDTH_PX + 14.0 <= max_width
 }
 
 fn mark_id(id: u64) -> String {
     format!("mark-{id}")
 }
 
-fn mark(handles: &Handles, placed: &PlacedCommand, room: f64) -> El {
+fn mark(handles: &Handles, placed: &PlacedCommand, max_width: f64) -> El {
     let at = handles.time_of(placed);
     let selected = &handles.workspace.selected;
     let open = *handles.open == Some(placed.id);
     let name = mark_of(&handles.workspace.player, selected.pane, placed.id);
     let chosen = open || name.is_some_and(|name| name == selected.what);
-    let fate = match &placed.refused {
+    let refusal = match &placed.refused {
         Some(why) => format!(", had no effect: {why}"),
         None => String::new(),
     };
@@ -230,17 +230,17 @@ fn mark(handles: &Handles, placed: &PlacedCommand, room: f64) -> El {
         .player
         .read(|session| only(session, placed.id));
     let pane = only.map(|pane| format!("{pane}: ")).unwrap_or_default();
-    let mut name = format!("{pane}{} at {}{fate}", placed.text, clock::long(at));
+    let mut name = format!("{pane}{} at {}{refusal}", placed.text, clock::long(at));
     let mut text = label::of(&placed.text);
-    if !fits(&text, room) {
+    if !fits(&text, max_width) {
         text = label::short(&placed.text);
     }
     // Include the visible text in the name, because voice control finds a button by that text.
     if !name.contains(&text) {
         name = format!("{name}, {text}");
     }
-    let shown = fits(&text, room).then(|| el("span").text(text));
-    let class = match (&placed.refused, shown.is_some()) {
+    let visible_label = fits(&text, max_width).then(|| el("span").text(text));
+    let class = match (&placed.refused, visible_label.is_some()) {
         (Some(_), true) => "mark refused",
         (Some(_), false) => "mark refused short",
         (None, true) => "mark",
@@ -255,11 +255,11 @@ fn mark(handles: &Handles, placed: &PlacedCommand, room: f64) -> El {
         .set("title", name)
         .on_click(handles.on_click(placed))
         .on_key_down(handles.on_key(placed))
-        .child_some(shown)
+        .child_some(visible_label)
 }
 
 /// A mark that leads to the moment at which an invariant was violated.
-fn broken_mark(handles: &Handles, at: u64, rule: &str, place: f64) -> El {
+fn violation_mark(handles: &Handles, at: u64, rule: &str, place: f64) -> El {
     let name = format!("Violated at {}: {rule}", clock::long(at));
     let go_there = handles
         .workspace
@@ -310,7 +310,7 @@ impl Handles {
             }
             let open = *handles.open != Some(id);
             handles.open.set(open.then_some(id));
-            handles.in_hand.set(Some(id));
+            handles.active.set(Some(id));
             // Stay in the pane that is already selected.
             let pane = handles.workspace.selected.pane;
             if let Some(what) = mark_of(&handles.workspace.player, pane, id) {
@@ -328,12 +328,12 @@ impl Handles {
             if event.ctrl_key() || event.meta_key() || event.alt_key() {
                 return;
             }
-            let far = if event.shift_key() { 10 } else { 1 };
+            let multiplier = if event.shift_key() { 10 } else { 1 };
             let at = placed.at.as_nanos();
-            let step = handles.step() * far;
+            let step = handles.step() * multiplier;
             match event.key().as_str() {
-                "ArrowLeft" => handles.put(&placed, at.saturating_sub(step)),
-                "ArrowRight" => handles.put(&placed, (at + step).min(handles.end)),
+                "ArrowLeft" => handles.move_command(&placed, at.saturating_sub(step)),
+                "ArrowRight" => handles.move_command(&placed, (at + step).min(handles.end)),
                 "Delete" | "Backspace" => handles.workspace.intend(Intent::Remove(placed.id)),
                 _ => return,
             }
@@ -342,10 +342,10 @@ impl Handles {
     }
 
     /// Moves a command; the mark keeps the focus.
-    fn put(&self, placed: &PlacedCommand, at: u64) {
+    fn move_command(&self, placed: &PlacedCommand, at: u64) {
         if at != placed.at.as_nanos() {
             self.moved.set(Some(placed.id));
-            self.in_hand.set(Some(placed.id));
+            self.active.set(Some(placed.id));
             self.workspace.intend(Intent::Edit {
                 id: placed.id,
                 at,
@@ -393,9 +393,9 @@ impl Handles {
             let by = f64::from(event.client_x()) - drag.from_x;
             let list = handles.list.cast::<HtmlElement>();
             let width = list.map_or(1.0, |list| f64::from(list.client_width()).max(1.0));
-            if drag.to.is_some() || by.abs() >= DRAG_FROM {
+            if drag.to.is_some() || by.abs() >= DRAG_THRESHOLD_PX {
                 let to = drag.from as f64 + by / width * handles.end as f64;
-                // Whole milliseconds, as the slider.
+                // Round to whole milliseconds, as the slider does.
                 let to = (to.clamp(0.0, handles.end as f64) / 1e6).round() * 1e6;
                 handles.drag.set(Some(Drag {
                     to: Some(to as u64),
@@ -411,7 +411,7 @@ impl Handles {
         Callback::from(move |_: PointerEvent| {
             // The click that follows ends the drag.
             if let Some(to) = handles.drag.as_ref().and_then(|drag| drag.to) {
-                handles.put(&placed, to);
+                handles.move_command(&placed, to);
             }
         })
     }

@@ -13,14 +13,14 @@ use faultline_view::Label;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use super::inspector::{given, number, section};
+use super::inspector::{field_value, number, section};
 use super::intent::{Intent, Workspace};
 use crate::app::el::{El, button_of, el};
 
 /// The longest latency that is offered, milliseconds.
 const LATENCY_MS_MAX: u32 = 3_600_000;
 /// With more nodes than this, a partition's sides are drawn, or typed as ranges.
-const BOXES_MAX: usize = 64;
+const MAX_CHECKBOXES: usize = 64;
 /// The rates of loss that take one press, in percent.
 const LOSS_PERCENTS: [u8; 4] = [0, 10, 20, 50];
 
@@ -47,16 +47,16 @@ fn reports(workspace: &Workspace, to: Panes) -> Vec<NetworkReport> {
 /// The commonest faults of the network: partitions and lost messages.
 pub fn network(workspace: &Workspace, to: Panes) -> Html {
     let reports = reports(workspace, to);
-    let is_whole = reports.iter().all(|report| report.parts.is_empty());
+    let is_connected = reports.iter().all(|report| report.parts.is_empty());
     let cut = button_of("btn", "Partition\u{2026}")
         .id("partition")
         .on_click(workspace.on_intent.reform(|_| Intent::Cut(true)));
     let heal = button_of("btn", "Heal")
         .id("heal")
         .set("title", "Heal the partition (J)")
-        .state("aria-disabled", is_whole)
+        .state("aria-disabled", is_connected)
         .on_click(workspace.on_intent.reform(move |_| {
-            if is_whole {
+            if is_connected {
                 Intent::Refuse("There is no partition to heal.".to_owned())
             } else {
                 Intent::Inject("heal".to_owned())
@@ -115,11 +115,11 @@ pub fn form_of(spec: &CommandSpec) -> Option<fn(&Workspace, Panes) -> El> {
     match spec.usage {
         "loss <percent>" => Some(|workspace, to| {
             let percent = report(workspace, to).loss_percent;
-            share(workspace, "loss", "Message loss", percent)
+            percent_form(workspace, "loss", "Message loss", percent)
         }),
         "duplication <percent>" => Some(|workspace, to| {
             let percent = report(workspace, to).duplicate_percent;
-            share(workspace, "duplication", "Duplication", percent)
+            percent_form(workspace, "duplication", "Duplication", percent)
         }),
         "latency <a>-<b>ms" => Some(|workspace, to| {
             let (low, high) = report(workspace, to).latency;
@@ -129,13 +129,18 @@ pub fn form_of(spec: &CommandSpec) -> Option<fn(&Workspace, Panes) -> El> {
     }
 }
 
-fn share(workspace: &Workspace, verb: &'static str, label: &'static str, percent: f64) -> El {
+fn percent_form(
+    workspace: &Workspace,
+    verb: &'static str,
+    label: &'static str,
+    percent: f64,
+) -> El {
     let on_submit = workspace.on_intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let form = event.target_unchecked_into::<Element>();
         Intent::Place {
             at: None,
-            text: format!("{verb} {}", given(&form, "input")),
+            text: format!("{verb} {}", field_value(&form, "input")),
         }
     });
     let field = number(verb, "0", 100, "any").set("value", percent.to_string());
@@ -154,7 +159,10 @@ fn latency(workspace: &Workspace, low: &str, high: &str) -> El {
     let on_submit = workspace.on_intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let form = event.target_unchecked_into::<Element>();
-        let (low, high) = (given(&form, "#latency-min"), given(&form, "#latency-max"));
+        let (low, high) = (
+            field_value(&form, "#latency-min"),
+            field_value(&form, "#latency-max"),
+        );
         Intent::Place {
             at: None,
             text: format!("latency {low}-{high}ms"),
@@ -205,17 +213,17 @@ pub fn Sides(props: &Props) -> Html {
         session.lab(pane).node_names()
     });
     let on_close = workspace.on_intent.reform(|_| Intent::Cut(false));
-    let words = "Draw a line across the stage, or select the nodes on one side.";
+    let hint = "Draw a line across the stage, or select the nodes on one side.";
     let sides = section(
         workspace,
         "Partition the network".to_owned(),
         String::new(),
         on_close,
     )
-    .child(el("p").text(words));
-    if names.len() > BOXES_MAX {
-        let words = "There are too many nodes to list, so draw a line instead.";
-        return sides.child(el("p").class("muted").text(words)).into();
+    .child(el("p").text(hint));
+    if names.len() > MAX_CHECKBOXES {
+        let hint = "There are too many nodes to list, so draw a line instead.";
+        return sides.child(el("p").class("muted").text(hint)).into();
     }
     let node_choice = |(index, name): (usize, &Label)| {
         let state = chosen.clone();
@@ -232,8 +240,8 @@ pub fn Sides(props: &Props) -> Html {
             .set("type", "checkbox")
             .checked(chosen.contains(&index))
             .on_change(on_change);
-        let words = el("span").text(name.to_string());
-        el("label").class("flag").child(input).child(words)
+        let caption = el("span").text(name.to_string());
+        el("label").class("flag").child(input).child(caption)
     };
     let boxes = el("fieldset")
         .class("sides")

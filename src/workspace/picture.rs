@@ -59,8 +59,8 @@ pub fn Still<P: Paintable = Panel>(props: &Props<P>) -> Html {
             move || drop(watches)
         });
     }
-    let seen = (Rc::clone(&props.panel), props.theme);
-    use_effect_with(seen, move |(panel, theme)| {
+    let inputs = (Rc::clone(&props.panel), props.theme);
+    use_effect_with(inputs, move |(panel, theme)| {
         let mut picture = picture.borrow_mut();
         picture.panel = Rc::clone(panel);
         picture.theme = theme;
@@ -139,9 +139,9 @@ fn watch<P: Paintable>(
     if let Some(sizes) = &sizes {
         sizes.add(element);
     }
-    let shown = Rc::clone(picture);
+    let observed = Rc::clone(picture);
     let screen = ScreenWatch::new(element, move |visible| {
-        shown
+        observed
             .borrow_mut()
             .change(|picture| picture.visible = visible);
     });

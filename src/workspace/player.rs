@@ -61,7 +61,7 @@ struct Inner {
     /// Overlays, each with the index of the first surface that it covers.
     overlays: Vec<(usize, Overlay)>,
     side_pictures: Vec<Weak<Slot>>,
-    kept: Option<Box<dyn Any>>,
+    side_state: Option<Box<dyn Any>>,
     theme: &'static Theme,
     clock_face: Option<ClockFace>,
     /// Whether reduced motion was requested when playback began.
@@ -106,7 +106,7 @@ impl Player {
             surfaces: Vec::new(),
             overlays: Vec::new(),
             side_pictures: Vec::new(),
-            kept: None,
+            side_state: None,
             theme,
             clock_face: None,
             is_stepped: false,
@@ -265,13 +265,13 @@ impl Player {
     }
 
     /// Stores a side picture's state until that picture is shown again.
-    pub fn keep(&self, what: Box<dyn Any>) {
-        self.0.borrow_mut().kept = Some(what);
+    pub fn store_side_state(&self, state: Box<dyn Any>) {
+        self.0.borrow_mut().side_state = Some(state);
     }
 
     /// Takes the side picture's stored state.
-    pub fn kept(&self) -> Option<Box<dyn Any>> {
-        self.0.borrow_mut().kept.take()
+    pub fn take_side_state(&self) -> Option<Box<dyn Any>> {
+        self.0.borrow_mut().side_state.take()
     }
 
     /// Attaches the time display and the slider, which the player then updates directly.
@@ -358,15 +358,15 @@ fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
             spawn_local(paint_later(Rc::downgrade(&inner), index));
         }
     }
-    let mut did = Extra::None;
-    for (slot, may_rest) in &due {
-        if *may_rest && slot.is_resting(now_ms) {
+    let mut extra_work = Extra::None;
+    for (slot, may_skip) in &due {
+        if *may_skip && slot.is_skipping_frames(now_ms) {
             slot.follow();
         } else if on_change.is_some() {
             // An update is enough work for one frame, so side pictures wait for the next.
             slot.dirty.set(true);
         } else {
-            did = Extra::SidePictures;
+            extra_work = Extra::SidePictures;
             slot.paint_now(now_ms, late_ms);
         }
     }
@@ -374,7 +374,7 @@ fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
         let mut inner = inner.borrow_mut();
         inner.lateness.end(match on_change {
             Some(_) => Extra::Update,
-            None => did,
+            None => extra_work,
         });
         inner.request();
     }
@@ -408,11 +408,11 @@ impl Inner {
             || playback.session().is_catching_up()
             || playback.is_computing()
             || slots().any(|slot| slot.visible.get());
-        let dirty = || self.dirty || slots().any(|slot| slot.is_asked_for());
+        let dirty = || self.dirty || slots().any(|slot| slot.needs_paint());
         // A run that is being recorded has nothing new to show until it is played.
         let has_work = playback.is_busy() || playback.is_computing() || dirty();
-        let wanted = visible && has_work && !playback.session().needs_recording();
-        let (true, None, Some(closure)) = (wanted, self.frame, &self.on_frame) else {
+        let needs_frame = visible && has_work && !playback.session().needs_recording();
+        let (true, None, Some(closure)) = (needs_frame, self.frame, &self.on_frame) else {
             return;
         };
         self.frame = dom::window()
@@ -427,8 +427,8 @@ impl Inner {
             .filter(|slot| slot.visible.get() && (has_painted || slot.dirty.get()))
             .map(|slot| {
                 // While paused, side pictures may not skip frames, so that they match the stage.
-                let may_rest = is_busy && !slot.dirty.get();
-                (slot, may_rest)
+                let may_skip = is_busy && !slot.dirty.get();
+                (slot, may_skip)
             })
             .collect()
     }
@@ -482,13 +482,13 @@ impl Inner {
         self.paint(playback, self.splits_frames && playback.is_playing());
         self.last_paint_ms = now_ms;
         let has_stopped = was_busy && !playback.is_busy();
-        let has_news = has_stopped || has_result || playback.caption_count() != captions;
-        if has_news {
+        let has_changed = has_stopped || has_result || playback.caption_count() != captions;
+        if has_changed {
             self.last_update_ms = now_ms;
         }
         FrameOutcome {
             has_painted: true,
-            is_update_due: has_news || was_busy && self.take_update_if_due(now_ms),
+            is_update_due: has_changed || was_busy && self.take_update_if_due(now_ms),
         }
     }
 
@@ -517,12 +517,12 @@ impl Inner {
                 canvas.fit();
             }
         }
-        let shown = self
+        let visible = self
             .surfaces
             .iter()
             .take(panes)
             .filter(|surface| surface.is_shown());
-        let sizes: Vec<Size> = shown.map(Surface::size).collect();
+        let sizes: Vec<Size> = visible.map(Surface::size).collect();
         let views: Vec<_> = (0..sizes.len())
             .map(|pane| playback.results(pane))
             .collect();

@@ -155,10 +155,10 @@ fn for_node(workspace: &Workspace, node: &NodeReport) -> Vec<Fault> {
         NodeStatus::Paused => vec![resume, crash],
         NodeStatus::Down => vec![restart, restart_empty],
     };
-    let own = workspace
+    let system_faults = workspace
         .player
         .read(|session| faults::of_system(session.lab(workspace.selected.pane), node));
-    items.extend(own);
+    items.extend(system_faults);
     items
 }
 

@@ -20,10 +20,10 @@ fn key(session: &Session) -> String {
 }
 
 /// The lesson's puzzles, and those that fault searches on this device have found.
-pub fn kept(session: &Session) -> Puzzles {
+pub fn load(session: &Session) -> Puzzles {
     let mut puzzles = storage::read(&key(session), Puzzles::from_text);
-    let own = session.lesson().map_or(&[][..], |lesson| &lesson.puzzles);
-    for puzzle in own {
+    let lesson_puzzles = session.lesson().map_or(&[][..], |lesson| &lesson.puzzles);
+    for puzzle in lesson_puzzles {
         puzzles.add(puzzle.clone(), session.system());
     }
     puzzles
@@ -31,7 +31,7 @@ pub fn kept(session: &Session) -> Puzzles {
 
 /// Keeps the run on the stage, with which the learner has just solved a puzzle, if it is their best.
 pub fn keep_best(session: &Session) {
-    let mut puzzles = kept(session);
+    let mut puzzles = load(session);
     puzzles.0.iter_mut().for_each(|puzzle| puzzle.begun = true);
     if puzzles.keep(session) {
         save(&key(session), &mut puzzles);

@@ -1,4 +1,4 @@
-//! A run's properties, each with its standing and a link to the moment that decided it.
+//! A run's properties, each with its status and a link to the moment that decided it.
 
 use faultline_systems::ChecklistItem;
 use yew::prelude::*;
@@ -7,7 +7,7 @@ use super::clock;
 use super::intent::Intent;
 use crate::app::el::{El, el};
 
-/// A property in a list. Its standing shows in a sign, in words and in the colour.
+/// A property in a list. Its status is shown by a symbol, in words and by the colour.
 pub fn rule(item: &ChecklistItem, on_intent: &Callback<Intent>) -> El {
     let ChecklistItem { report, standing } = item;
     let moment = standing.moment().map(|at| {
@@ -20,10 +20,10 @@ pub fn rule(item: &ChecklistItem, on_intent: &Callback<Intent>) -> El {
             .on_click(on_intent.reform(move |_| Intent::Seek(nanos)))
             .text(time)
     });
-    let words = el("small").text(standing.words()).child_some(moment);
+    let status = el("small").text(standing.words()).child_some(moment);
     el("li")
         .class(report.state.name())
         .set("data-property", report.name)
         .child(el("span").set("aria-hidden", "true").text(standing.sign()))
-        .child(el("div").child(el("div").text(report.text)).child(words))
+        .child(el("div").child(el("div").text(report.text)).child(status))
 }

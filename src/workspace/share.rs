@@ -41,11 +41,11 @@ const SHORT_CHARS: usize = 2_000;
 /// Time budget for writing a file in each frame.
 const BUDGET_MS: f64 = 7.0;
 /// Events to process between checks of the clock.
-const BITE_EVENTS: u64 = 1_000;
+const EVENTS_PER_BATCH: u64 = 1_000;
 /// Interval between progress updates while a file is written.
 const UPDATE_EVERY_MS: f64 = 200.0;
 /// How often metrics over time are measured, unless the reader says otherwise.
-const EVERY: &str = "100ms";
+const DEFAULT_INTERVAL: &str = "100ms";
 
 /// The dialog's contents.
 pub fn content(props: Props) -> Html {
@@ -175,7 +175,7 @@ impl Kind {
     }
 
     /// The part of the file name that distinguishes it from others with the same extension.
-    fn what(self) -> &'static str {
+    fn qualifier(self) -> &'static str {
         match self {
             Self::CsvNow | Self::Json => "figures",
             Self::CsvOverTime => "over-time",
@@ -214,8 +214,8 @@ struct Share {
     every: String,
     job: Rc<RefCell<Option<Job>>>,
     frames: Frames,
-    /// How the last file went.
-    said: Result<String, String>,
+    /// The message on the last file that was saved or opened.
+    last_result: Result<String, String>,
 }
 
 /// How copying went.
@@ -238,10 +238,10 @@ struct Job {
 
 impl Job {
     /// Writes for part of a frame. Returns the outcome once it has finished.
-    fn go_on(&mut self) -> Option<Result<(), String>> {
+    fn run_slice(&mut self) -> Option<Result<(), String>> {
         let mut outcome = Ok(());
         let done = within(BUDGET_MS, || {
-            match self.export.step(BITE_EVENTS, self.file.text()) {
+            match self.export.step(EVENTS_PER_BATCH, self.file.text()) {
                 Ok(progress) => {
                     self.share = progress.share;
                     progress.done
@@ -267,7 +267,7 @@ enum Msg {
     Wrote(Option<Result<String, String>>),
     Cancel,
     Open(Option<web_sys::File>),
-    Said(Result<String, String>),
+    Finished(Result<String, String>),
 }
 
 impl Component for Share {
@@ -283,7 +283,7 @@ impl Component for Share {
             let Some(mut job) = job else {
                 return false;
             };
-            match job.go_on() {
+            match job.run_slice() {
                 Some(outcome) => {
                     let wrote = outcome
                         .and_then(|()| saved(job.file.save(&job.name, job.media_type), job.name));
@@ -306,10 +306,10 @@ impl Component for Share {
             pane: None,
             embeds_text: false,
             animation: None,
-            every: EVERY.to_owned(),
+            every: DEFAULT_INTERVAL.to_owned(),
             job,
             frames,
-            said: Ok(String::new()),
+            last_result: Ok(String::new()),
         }
     }
 
@@ -329,20 +329,22 @@ impl Component for Share {
             Msg::Copied(copied) => self.copied = copied,
             Msg::Pane(pane) => self.pane = pane,
             Msg::ToggleText => self.embeds_text = !self.embeds_text,
-            Msg::Animated(said) => (self.animation, self.said) = (None, said),
+            Msg::Animated(last_result) => (self.animation, self.last_result) = (None, last_result),
             Msg::Every(every) => self.every = every,
             Msg::Save(kind) => self.save(ctx, kind),
             Msg::Wrote(None) => {}
-            Msg::Wrote(Some(said)) | Msg::Said(said) => self.said = said,
+            Msg::Wrote(Some(last_result)) | Msg::Finished(last_result) => {
+                self.last_result = last_result
+            }
             Msg::Cancel => {
                 self.animation = None;
                 *self.job.borrow_mut() = None;
-                self.said = Ok("Cancelled; nothing was saved.".to_owned());
+                self.last_result = Ok("Cancelled; nothing was saved.".to_owned());
             }
             Msg::Open(None) => return false,
             Msg::Open(Some(file)) => {
-                let said = link.callback(|why| Msg::Said(Err(why)));
-                open(file, ctx.props().handover, said);
+                let last_result = link.callback(|why| Msg::Finished(Err(why)));
+                open(file, ctx.props().handover, last_result);
                 return false;
             }
         }
@@ -386,7 +388,7 @@ impl Component for Share {
             .class("share")
             .children(link)
             .child(foot)
-            .child(own_steps(ctx.props()))
+            .child(editor_buttons(ctx.props()))
             .child_some(frame)
             .child(self.files(ctx))
             .child(self.opener(ctx))
@@ -394,10 +396,10 @@ impl Component for Share {
     }
 }
 
-/// The ways from this run into the editor.
-fn own_steps(props: &Props) -> El {
+/// The buttons that open the lesson editor from this run.
+fn editor_buttons(props: &Props) -> El {
     let lesson = &props.lesson;
-    let (title, words) = if lesson.is_in_course() && lesson.0.story.is_none() {
+    let (title, description) = if lesson.is_in_course() && lesson.0.story.is_none() {
         (
             "Make it your own",
             "In your own copy of this lesson, you can reword, skip and add steps.",
@@ -425,15 +427,15 @@ fn own_steps(props: &Props) -> El {
     ];
     part(title, "own-steps-title")
         .id("own-steps")
-        .child(el("p").class("muted").text(words))
+        .child(el("p").class("muted").text(description))
         .child(el("p").class("row").children(buttons))
 }
 
 impl Share {
     fn link(&self, ctx: &Context<Self>, address: String) -> Vec<El> {
-        let said = match self.copied {
+        let status = match self.copied {
             Copied::NotYet => "",
-            Copied::Yes(what) => what,
+            Copied::Yes(message) => message,
             Copied::ByHand => {
                 "Your browser blocked copying. The text is selected, so press Ctrl+C or ⌘C."
             }
@@ -457,14 +459,14 @@ impl Share {
             .set("type", "button")
             .on_click(ctx.link().callback(|_| Msg::Copy(LINK)))
             .text("Copy link");
-        let words = el("p").text(
+        let about = el("p").text(
             "This link contains the whole run: the lesson or design, parameters, seed, your \
              changes and the current time. Anyone who opens it sees what you see, or is warned \
              if an update has changed the run.",
         );
         let row = el("p").class("row link-row").child(field).child(button);
-        let said = el("p").set("role", "status").id("copied").text(said);
-        [Some(words), Some(row), Some(said), long]
+        let status = el("p").set("role", "status").id("copied").text(status);
+        [Some(about), Some(row), Some(status), long]
             .into_iter()
             .flatten()
             .collect()
@@ -534,18 +536,19 @@ impl Share {
                 .on_click(link.callback(move |_| Msg::Save(kind)))
                 .text(kind.name())
         };
-        let line = |&(title, words, kinds): &(&'static str, &'static str, &'static [Kind])| {
-            let every = kinds.contains(&Kind::CsvOverTime).then(|| self.every(ctx));
-            let row = el("div")
-                .class("row")
-                .children(kinds.iter().map(button))
-                .child_some(every);
-            let words = el("p").class("muted").text(words);
-            el("div")
-                .class("save")
-                .child(el("h4").text(title))
-                .child(el("div").child(row).child(words))
-        };
+        let line =
+            |&(title, description, kinds): &(&'static str, &'static str, &'static [Kind])| {
+                let every = kinds.contains(&Kind::CsvOverTime).then(|| self.every(ctx));
+                let row = el("div")
+                    .class("row")
+                    .children(kinds.iter().map(button))
+                    .child_some(every);
+                let description = el("p").class("muted").text(description);
+                el("div")
+                    .class("save")
+                    .child(el("h4").text(title))
+                    .child(el("div").child(row).child(description))
+            };
         let mut files = FILES;
         if ctx.props().staged_chart.is_present() {
             files[0] = CHART_IMAGES;
@@ -558,7 +561,7 @@ impl Share {
             .child(self.progress(ctx))
     }
 
-    /// Which pane pictures and events are of.
+    /// The choice of the pane that pictures and events are exported from.
     fn panes(&self, ctx: &Context<Self>) -> Option<El> {
         let titles = ctx.props().workspace.player.read(panes::titles);
         let on_pick = ctx.link().callback(|event: Event| {
@@ -587,8 +590,8 @@ impl Share {
                 .set("for", "save-pane")
                 .text("Pictures and events from");
             let note = titles.last().filter(|_| self.pane.is_none()).map(|last| {
-                let words = format!("Events come from \u{201c}{last}\u{201d}.");
-                el("span").class("muted").text(words)
+                let description = format!("Events come from \u{201c}{last}\u{201d}.");
+                el("span").class("muted").text(description)
             });
             el("p")
                 .class("row")
@@ -615,8 +618,8 @@ impl Share {
 
     /// The progress of a long export, or the outcome of the last one.
     fn progress(&self, ctx: &Context<Self>) -> El {
-        let place = el("div").class("row save-progress");
-        let said = el("p").id("saved").set("role", "status");
+        let row = el("div").class("row save-progress");
+        let status = el("p").id("saved").set("role", "status");
         let writing = match (&*self.job.borrow(), &self.animation) {
             (Some(job), _) => Some((progress_bar(job.share).into(), job.name.clone())),
             (_, Some(request)) => Some((animation::content(request.clone()), request.name.clone())),
@@ -629,12 +632,12 @@ impl Share {
                 .set("type", "button")
                 .on_click(ctx.link().callback(|_| Msg::Cancel))
                 .text("Cancel");
-            let words = format!("Writing {name}\u{2026}");
-            return place.child(bar).child(cancel).child(said.text(words));
+            let description = format!("Writing {name}\u{2026}");
+            return row.child(bar).child(cancel).child(status.text(description));
         }
-        match &self.said {
-            Ok(words) => place.child(said.text(words.clone())),
-            Err(why) => place.child(said.class("fault").text(why.clone())),
+        match &self.last_result {
+            Ok(description) => row.child(status.text(description.clone())),
+            Err(why) => row.child(status.class("fault").text(why.clone())),
         }
     }
 
@@ -664,7 +667,7 @@ impl Share {
 
     fn save(&mut self, ctx: &Context<Self>, kind: Kind) {
         let workspace = &ctx.props().workspace;
-        let made = workspace.player.read(|session| {
+        let result = workspace.player.read(|session| {
             let last = session.pane_count() - 1;
             let pane = self.pane.unwrap_or(last).min(last);
             let stage = Subject {
@@ -672,40 +675,40 @@ impl Share {
                 ..ctx.props().stage.clone()
             };
             let picture = kind.subject(stage.clone());
-            let mut what = String::from(match (kind, &picture) {
+            let mut suffix = String::from(match (kind, &picture) {
                 _ if last == 0 => "",
                 (_, Some(_)) if self.pane.is_none() => "comparison",
                 (_, Some(_)) | (Kind::JsonLines | Kind::ShiViz, _) => session.pane_id(pane),
                 _ => "",
             });
-            if !what.is_empty() && !kind.what().is_empty() {
-                what.push('-');
+            if !suffix.is_empty() && !kind.qualifier().is_empty() {
+                suffix.push('-');
             }
-            what.push_str(kind.what());
+            suffix.push_str(kind.qualifier());
             let subject = picture.unwrap_or(stage);
             let format = match kind {
                 Kind::ChartSvg => {
-                    let name = download::name(session, &what, "svg");
+                    let name = download::name(session, &suffix, "svg");
                     let is_saved = picture::chart(&ctx.props().staged_chart, &name);
                     return saved(is_saved, name).map(Some);
                 }
                 Kind::ClusterSvg | Kind::Svg => {
-                    let name = download::name(session, &what, "svg");
+                    let name = download::name(session, &suffix, "svg");
                     let is_saved = picture::svg(session, &subject, workspace.theme, &name);
                     return saved(is_saved, name).map(Some);
                 }
                 Kind::DesignSvg => {
-                    let name = download::name(session, &what, "svg");
+                    let name = download::name(session, &suffix, "svg");
                     let saving = picture::design(workspace.clone(), subject, name);
-                    let said = ctx.link().callback(Msg::Said);
-                    spawn_local(async move { said.emit(saving.await) });
+                    let outcome = ctx.link().callback(Msg::Finished);
+                    spawn_local(async move { outcome.emit(saving.await) });
                     return Ok(None);
                 }
                 Kind::StageGif | Kind::ResultsGif => {
                     self.animation = Some(animation::Request {
                         workspace: workspace.clone(),
                         subject,
-                        name: download::name(session, &what, "gif"),
+                        name: download::name(session, &suffix, "gif"),
                         on_done: ctx.link().callback(Msg::Animated),
                     });
                     // The progress bar is beneath all the other kinds of file.
@@ -713,9 +716,9 @@ impl Share {
                     return Ok(None);
                 }
                 Kind::Png | Kind::StagePng => {
-                    let name = download::name(session, &what, "png");
-                    let said = ctx.link().callback(Msg::Said);
-                    return if picture::png(session, &subject, workspace.theme, name, said) {
+                    let name = download::name(session, &suffix, "png");
+                    let outcome = ctx.link().callback(Msg::Finished);
+                    return if picture::png(session, &subject, workspace.theme, name, outcome) {
                         Ok(Some(String::new()))
                     } else {
                         Err("Your browser cannot create PNG images.".into())
@@ -736,15 +739,15 @@ impl Share {
             *self.job.borrow_mut() = Some(Job {
                 export,
                 file: File::new(),
-                name: download::name(session, &what, format.extension()),
+                name: download::name(session, &suffix, format.extension()),
                 media_type: format.media_type(),
                 share: 0.0,
                 last_update_ms: dom::clock_ms(),
             });
             Ok(None)
         });
-        self.said = match made {
-            Ok(said) => Ok(said.unwrap_or_default()),
+        self.last_result = match result {
+            Ok(outcome) => Ok(outcome.unwrap_or_default()),
             Err(why) => Err(why),
         };
         self.frames.wake();
@@ -785,13 +788,13 @@ fn copy_field(id: &'static str, done: Callback<Copied>) {
     field.select();
     spawn_local(async move {
         let copied = to_clipboard(&field.value()).await;
-        let what = if id == LINK {
+        let message = if id == LINK {
             "Copied."
         } else {
             "HTML copied."
         };
         done.emit(if copied {
-            Copied::Yes(what)
+            Copied::Yes(message)
         } else {
             Copied::ByHand
         });

@@ -27,7 +27,7 @@ pub struct Props {
     pub id: Option<AttrValue>,
     /// Its accessible name.
     pub label: AttrValue,
-    /// The words for each stop.
+    /// The label of each stop.
     pub stops: Rc<[String]>,
     /// The thumb's place as an index with a fraction, and its value in words.
     pub position: f64,
@@ -176,14 +176,14 @@ impl Component for Slider {
         let waiting = self.reached.filter(|_| props.waits_for_release);
         let preview = waiting
             .and_then(|stop| props.stops.get(stop))
-            .map(|words| el("b").class("bubble").text(words.clone()));
+            .map(|label| el("b").class("bubble").text(label.clone()));
         // The ticks need no keyboard support, because the input itself has it.
-        let tick = |(stop, words): (usize, &String)| {
+        let tick = |(stop, label): (usize, &String)| {
             el("span")
                 .class_if("notch", stop as f64 == props.position, "chosen")
                 .set("style", at(stop as f64))
                 .on_click(ctx.link().callback(move |_| Msg::Pick(stop)))
-                .text(words.clone())
+                .text(label.clone())
         };
         let ticks = props.has_ticks.then(|| {
             el("div")

@@ -9,13 +9,13 @@ use faultline_view::theme::Theme;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::charts::drawn::{Drawn, Frame};
+use super::charts::drawn::{ChartCanvas, Frame};
 use crate::app::el::{El, el};
 
 /// The slider's positions. Stops may be unevenly spaced, so it has far more positions than pixels.
 const POSITIONS: f32 = 1_000_000.0;
 /// How near to a point a click counts as on it, in the picture's units.
-const REACH: f32 = 16.0;
+const HIT_RADIUS: f32 = 16.0;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -41,7 +41,8 @@ pub fn SlidingChart(props: &Props) -> Html {
         let frame = frame.setter();
         Callback::from(move |drawn| frame.set(drawn))
     };
-    let drawn = html! { <Drawn chart={props.chart.clone()} theme={props.theme} {on_drawn} /> };
+    let drawn =
+        html! { <ChartCanvas chart={props.chart.clone()} theme={props.theme} {on_drawn} /> };
     let plot = el("div").class("sliding-plot").child(drawn);
     let (plot, slider) = match *frame {
         Some(frame) => {
@@ -71,7 +72,7 @@ fn with_pointer(
     let point_at = move |event: &MouseEvent| {
         let [x, y] = [event.offset_x(), event.offset_y()].map(|pixels| pixels as f32 / frame.zoom);
         let (line, stop, distance) = chart.as_ref()?.nearest(&frame.plot, Point::new(x, y))?;
-        (distance <= REACH).then_some((line, stop))
+        (distance <= HIT_RADIUS).then_some((line, stop))
     };
     let on_click = {
         let point_at = point_at.clone();

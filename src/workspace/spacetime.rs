@@ -53,17 +53,17 @@ enum Msg {
     /// A button.
     Tool(Tool),
     /// Opens or closes the form that asks for a delay.
-    Ask(bool),
+    DelayForm(bool),
 }
 
 struct Content {
     diagram: Rc<RefCell<Diagram>>,
-    beside: Rc<SidePicture>,
+    side_picture: Rc<SidePicture>,
     /// The last selection made here, which is therefore already in view.
-    own: Rc<RefCell<Option<Selected>>>,
-    asks: bool,
+    own_selection: Rc<RefCell<Option<Selected>>>,
+    shows_delay_form: bool,
     canvas: NodeRef,
-    over: NodeRef,
+    overview_canvas: NodeRef,
     tip: NodeRef,
     _listeners: Vec<EventListener>,
     _watches: (Option<SizeWatch>, Option<ScreenWatch>),
@@ -88,16 +88,16 @@ impl Component for Content {
         diagram.selected = selected.what;
         let diagram = Rc::new(RefCell::new(diagram));
         let painted = Rc::clone(&diagram);
-        let beside = workspace
+        let side_picture = workspace
             .player
-            .add_side_picture(move |turn| painted.borrow_mut().turn(turn));
+            .add_side_picture(move |task| painted.borrow_mut().run_frame(task));
         Self {
             diagram,
-            beside: Rc::new(beside),
-            own: Rc::default(),
-            asks: false,
+            side_picture: Rc::new(side_picture),
+            own_selection: Rc::default(),
+            shows_delay_form: false,
             canvas: NodeRef::default(),
-            over: NodeRef::default(),
+            overview_canvas: NodeRef::default(),
             tip: NodeRef::default(),
             _listeners: Vec::new(),
             _watches: (None, None),
@@ -111,13 +111,13 @@ impl Component for Content {
         diagram.refresh();
         let selected = &workspace.selected;
         if old.workspace.selected != *selected {
-            self.asks = false;
+            self.shows_delay_form = false;
             if selected.what != Selection::None {
                 diagram.show_pane(selected.pane);
             }
             diagram.selected = selected.what.clone();
-            diagram.look();
-            if self.own.borrow().as_ref() != Some(selected) {
+            diagram.update_data();
+            if self.own_selection.borrow().as_ref() != Some(selected) {
                 diagram.reveal();
             }
         }
@@ -126,25 +126,25 @@ impl Component for Content {
         }
         // The buttons read their state from the diagram. During playback it is refreshed anyway.
         if !workspace.player.playing() {
-            diagram.look();
+            diagram.update_data();
         }
-        self.beside.repaint();
+        self.side_picture.repaint();
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Refresh => {}
-            Msg::Ask(asks) => self.asks = asks,
+            Msg::DelayForm(shows_delay_form) => self.shows_delay_form = shows_delay_form,
             Msg::Tool(tool) => {
-                self.asks = false;
+                self.shows_delay_form = false;
                 let intent = self.diagram.borrow_mut().use_tool(tool);
                 if let Some(intent) = intent {
-                    self.say(ctx, intent);
+                    self.send_intent(ctx, intent);
                 }
             }
         }
-        self.beside.repaint();
+        self.side_picture.repaint();
         true
     }
 
@@ -155,32 +155,32 @@ impl Component for Content {
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else {
             return;
         };
-        let over = self.over.cast::<HtmlCanvasElement>();
+        let overview_canvas = self.overview_canvas.cast::<HtmlCanvasElement>();
         let mut diagram = self.diagram.borrow_mut();
-        diagram.attach(Some(canvas.clone()), over.clone());
-        diagram.look();
+        diagram.attach(Some(canvas.clone()), overview_canvas.clone());
+        diagram.update_data();
         diagram.reveal();
-        let beside = Rc::clone(&self.beside);
-        let shown = Rc::clone(&self.diagram);
+        let side_picture = Rc::clone(&self.side_picture);
+        let observed = Rc::clone(&self.diagram);
         let sizes = SizeWatch::new(move || {
-            shown.borrow_mut().resized();
-            beside.repaint();
+            observed.borrow_mut().resized();
+            side_picture.repaint();
         });
         if let Some(sizes) = &sizes {
             sizes.add(&canvas);
         }
-        let beside = Rc::clone(&self.beside);
-        let screen = ScreenWatch::new(&canvas, move |visible| beside.set_visible(visible));
+        let side_picture = Rc::clone(&self.side_picture);
+        let screen = ScreenWatch::new(&canvas, move |visible| side_picture.set_visible(visible));
         self._watches = (sizes, screen);
-        let handling = pointer::Handling {
+        let handlers = pointer::Handlers {
             diagram: Rc::clone(&self.diagram),
-            beside: Rc::clone(&self.beside),
-            own: Rc::clone(&self.own),
+            side_picture: Rc::clone(&self.side_picture),
+            own_selection: Rc::clone(&self.own_selection),
             on_intent: ctx.props().workspace.on_intent.clone(),
             on_done: ctx.link().callback(|()| Msg::Refresh),
             tip: self.tip.clone(),
         };
-        self._listeners = pointer::listen(&handling, &canvas, over.as_ref());
+        self._listeners = pointer::listen(&handlers, &canvas, overview_canvas.as_ref());
         // The text beside the diagram is known only now.
         ctx.link().send_message(Msg::Refresh);
     }
@@ -212,8 +212,10 @@ impl Component for Content {
             .set("hidden", "")
             .set("aria-hidden", "true");
         let picture = el("div").class("picture").children([canvas, keys, tip]);
-        let over = el("canvas").node(&self.over).set("aria-hidden", "true");
-        let run = el("div").class("whole-run").child(over);
+        let overview_canvas = el("canvas")
+            .node(&self.overview_canvas)
+            .set("aria-hidden", "true");
+        let run = el("div").class("whole-run").child(overview_canvas);
         let foot = el("div")
             .class("st-foot")
             .child(run)
@@ -232,7 +234,7 @@ impl Content {
     fn tools(&self, diagram: &Diagram, ctx: &Context<Self>) -> El {
         el("div")
             .class("tools")
-            .child(tools::editing(diagram, self.asks, ctx))
+            .child(tools::editing(diagram, self.shows_delay_form, ctx))
             .child_some(panes(
                 &diagram.player,
                 "Run shown in the diagram",
@@ -242,9 +244,9 @@ impl Content {
     }
 
     /// Sends an intent, noting that a selection made here is already in view.
-    fn say(&self, ctx: &Context<Self>, intent: Intent) {
+    fn send_intent(&self, ctx: &Context<Self>, intent: Intent) {
         if let Intent::Select(selected) = &intent {
-            self.own.replace(Some(selected.clone()));
+            self.own_selection.replace(Some(selected.clone()));
         }
         ctx.props().workspace.intend(intent);
     }

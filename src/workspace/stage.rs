@@ -91,8 +91,8 @@ impl StageWatch {
     }
 
     /// Shows the current selection on the stage.
-    pub fn look(&self, workspace: &Workspace) {
-        self.targets.look(workspace);
+    pub fn sync(&self, workspace: &Workspace) {
+        self.targets.sync(workspace);
     }
 
     /// Keeps a stroke across the links from partitioning the network.

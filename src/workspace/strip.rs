@@ -19,7 +19,7 @@ pub struct Time<'a> {
     pub at_end: bool,
     /// Where the timeline begins, in nanoseconds.
     pub beginning: u64,
-    /// Length of the timeline, nanoseconds.
+    /// Where the timeline ends, in nanoseconds.
     pub end: u64,
     /// Index into [`SPEEDS`].
     pub speed: usize,
@@ -33,13 +33,13 @@ pub struct Time<'a> {
     pub scrub: &'a NodeRef,
     /// A button was pressed.
     pub on_press: Callback<Press>,
-    /// The slider was moved: nanoseconds.
+    /// Called with the time, in nanoseconds, to which the slider was moved.
     pub on_seek: Callback<u64>,
     /// Another time was typed over the one shown.
     pub on_typed: Callback<String>,
     /// The time is no longer being typed.
     pub on_left: Callback<()>,
-    /// Another speed was chosen: index.
+    /// Called with the index of the chosen speed.
     pub on_speed: Callback<usize>,
 }
 

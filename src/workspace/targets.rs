@@ -31,16 +31,16 @@ use drag::Drag;
 use pointer::{in_window, place, slop};
 
 /// How many targets Page Up and Page Down pass.
-const PAGE: isize = 10;
+const TARGETS_PER_PAGE: isize = 10;
 
 /// Identifies a target across frames.
 #[derive(Clone, Debug, PartialEq)]
-struct Spot {
+struct TargetId {
     kind: TargetKind,
     id: String,
 }
 
-impl Spot {
+impl TargetId {
     fn is_ring_key(&self) -> bool {
         self.kind == TargetKind::Key && self.id == RING_KEY
     }
@@ -58,7 +58,7 @@ struct Stage {
     allows_cuts: bool,
     presenting: bool,
     /// The pane and target under the mouse.
-    hover: Option<(usize, Spot)>,
+    hover: Option<(usize, TargetId)>,
     /// The pane and state of the drag in progress.
     drag: Option<(usize, Drag)>,
     /// The last press was a drag, so the click that ends it is ignored.
@@ -80,7 +80,7 @@ pub struct Targets {
 }
 
 /// Makes a stage's targets interactive. Its canvases are the player's surfaces from `first` on.
-fn touch(workspace: &Workspace, stage: &Element, first: usize) -> Targets {
+fn attach(workspace: &Workspace, stage: &Element, first: usize) -> Targets {
     let pictures = elements(stage, ".picture");
     let groups = elements(stage, ".targets");
     let panes = pictures.iter().zip(&groups).map(|(picture, group)| Pane {
@@ -156,7 +156,7 @@ impl Targets {
     /// Creates the targets for the canvases within `stage`, which are the player's surfaces from
     /// `first` on.
     pub fn new(workspace: &Workspace, stage: &Element, first: usize) -> Self {
-        touch(workspace, stage, first)
+        attach(workspace, stage, first)
     }
 
     pub fn forbid_cuts(&self) {
@@ -164,7 +164,7 @@ impl Targets {
     }
 
     /// Updates the selection from the workspace.
-    pub fn look(&self, workspace: &Workspace) {
+    pub fn sync(&self, workspace: &Workspace) {
         let mut stage = self.stage.borrow_mut();
         stage.presenting = workspace.presenting;
         if stage.selected != workspace.selected || stage.cutting != workspace.cutting {
@@ -191,9 +191,9 @@ impl Stage {
         let selected = spot_of(list, &self.selected.what);
         if let Some(pane) = self.panes.get_mut(pane) {
             let now_ms = moving.then(dom::clock_ms);
-            let said = pane.buttons.follow(list, selected.as_ref(), now_ms);
-            if let Some(words) = said {
-                self.on_intent.emit(Intent::Say(words));
+            let announcement = pane.buttons.follow(list, selected.as_ref(), now_ms);
+            if let Some(text) = announcement {
+                self.on_intent.emit(Intent::Say(text));
             }
         }
         if let Some(spot) = &selected {
@@ -215,25 +215,25 @@ impl Stage {
     }
 
     /// The target under the pointer, with its label.
-    fn at(&self, pane: usize, event: &MouseEvent) -> Option<(Spot, String)> {
+    fn at(&self, pane: usize, event: &MouseEvent) -> Option<(TargetId, String)> {
         let at = place(&self.panes.get(pane)?.picture, event);
         let hit = |list: &DisplayList| {
             let target = list.hit(at, slop(event))?;
             let id = list.str(target.id).to_owned();
             let kind = target.kind;
-            Some((Spot { kind, id }, list.str(target.label).to_owned()))
+            Some((TargetId { kind, id }, list.str(target.label).to_owned()))
         };
         self.player.picture(self.first + pane, hit).flatten()
     }
 
     /// Finds a node by the name that pictures display for it.
-    fn node(&self, pane: usize, written: &str) -> Option<Label> {
+    fn node(&self, pane: usize, displayed: &str) -> Option<Label> {
         let names = self.player.read(|session| session.lab(pane).node_names());
-        let same = |name: &Label| **name == *written || node_name(name) == written;
+        let same = |name: &Label| **name == *displayed || node_name(name) == displayed;
         names.into_iter().find(same)
     }
 
-    fn selection(&self, pane: usize, spot: &Spot) -> Option<Selection> {
+    fn selection(&self, pane: usize, spot: &TargetId) -> Option<Selection> {
         match spot.kind {
             TargetKind::Message => Some(Selection::Message(spot.id.as_str().into())),
             TargetKind::Node | TargetKind::Bin | TargetKind::Bar => {
@@ -245,10 +245,10 @@ impl Stage {
 }
 
 /// The target of what is selected, in this picture.
-fn spot_of(list: &DisplayList, selection: &Selection) -> Option<Spot> {
+fn spot_of(list: &DisplayList, selection: &Selection) -> Option<TargetId> {
     let spot = |kind, id: &str| {
         let id = id.to_owned();
-        list.find(kind, &id).map(|_| Spot { kind, id })
+        list.find(kind, &id).map(|_| TargetId { kind, id })
     };
     match selection {
         Selection::Message(id) => spot(TargetKind::Message, id),
@@ -259,8 +259,8 @@ fn spot_of(list: &DisplayList, selection: &Selection) -> Option<Spot> {
     }
 }
 
-/// Does what a click on a target means; `offers` opens the menu of a node or a message.
-fn activate(shared: &Shared, pane: usize, spot: &Spot, label: &str, offers: bool) {
+/// Does what a click on a target means; `opens_menu` opens the menu of a node or a message.
+fn activate(shared: &Shared, pane: usize, spot: &TargetId, label: &str, opens_menu: bool) {
     let stage = shared.borrow();
     let find = |list: &DisplayList| Some(list.find(spot.kind, &spot.id)?.bounds.rect());
     let anchor = stage.player.picture(stage.first + pane, find).flatten();
@@ -273,7 +273,7 @@ fn activate(shared: &Shared, pane: usize, spot: &Spot, label: &str, offers: bool
             let (name, value) = spot.id.split_once('=').unwrap_or_default();
             Intent::Set(name.to_owned(), value.to_owned())
         }
-        (_, Some(what)) => match anchor.filter(|_| offers) {
+        (_, Some(what)) => match anchor.filter(|_| opens_menu) {
             Some(anchor) => Intent::Offer(Selected { pane, what }, anchor),
             None => Intent::Select(Selected { pane, what }),
         },
@@ -301,7 +301,7 @@ fn on_leave(shared: &Shared, pane: usize, _: &Event) {
 }
 
 impl Stage {
-    fn point_at(&mut self, pane: usize, found: Option<(Spot, String)>) {
+    fn point_at(&mut self, pane: usize, found: Option<(TargetId, String)>) {
         let (spot, label) = found.unzip();
         let hover = spot.map(|spot| (pane, spot));
         if self.hover == hover {
@@ -331,11 +331,11 @@ fn on_click(shared: &Shared, pane: usize, event: &Event) {
     let stage = shared.borrow();
     // A pointer's click is hit-tested against the picture, whereas the keyboard and screen readers
     // activate a button.
-    let by_hand = event.detail() > 0;
-    if stage.cutting || by_hand && stage.has_dragged {
+    let is_by_pointer = event.detail() > 0;
+    if stage.cutting || is_by_pointer && stage.has_dragged {
         return;
     }
-    let found = if by_hand {
+    let found = if is_by_pointer {
         stage.at(pane, event)
     } else {
         stage
@@ -347,7 +347,7 @@ fn on_click(shared: &Shared, pane: usize, event: &Event) {
     drop(stage);
     match found {
         Some((spot, label)) => activate(shared, pane, &spot, &label, true),
-        None if by_hand => on_intent.emit(Intent::Select(Selected::default())),
+        None if is_by_pointer => on_intent.emit(Intent::Select(Selected::default())),
         None => {}
     }
 }
@@ -361,21 +361,21 @@ fn on_key(shared: &Shared, pane: usize, event: &Event) {
     }
     let focused = shared.borrow().panes[pane].buttons.at(event);
     let is_on_ring_key = focused.as_ref().is_some_and(|(spot, _)| spot.is_ring_key());
-    if is_on_ring_key && let Some(wanted) = ring::arrow_move(&event.key()) {
+    if is_on_ring_key && let Some(key_move) = ring::arrow_move(&event.key()) {
         event.prevent_default();
         let on_intent = shared.borrow().on_intent.clone();
-        return on_intent.emit(Intent::MoveKey(pane, wanted));
+        return on_intent.emit(Intent::MoveKey(pane, key_move));
     }
     let go = match event.key().as_str() {
-        "ArrowRight" | "ArrowDown" => Go::By(1),
-        "ArrowLeft" | "ArrowUp" => Go::By(-1),
-        "PageDown" => Go::By(PAGE),
-        "PageUp" => Go::By(-PAGE),
-        "Home" => Go::To(0),
-        "End" => Go::To(usize::MAX),
+        "ArrowRight" | "ArrowDown" => FocusMove::By(1),
+        "ArrowLeft" | "ArrowUp" => FocusMove::By(-1),
+        "PageDown" => FocusMove::By(TARGETS_PER_PAGE),
+        "PageUp" => FocusMove::By(-TARGETS_PER_PAGE),
+        "Home" => FocusMove::To(0),
+        "End" => FocusMove::To(usize::MAX),
         // These keys act on the focused target.
         "Delete" | "o" | "h" | "c" | "O" | "H" | "C" => {
-            let is_selectable = |(spot, _): &(Spot, String)| {
+            let is_selectable = |(spot, _): &(TargetId, String)| {
                 !matches!(
                     spot.kind,
                     TargetKind::Action | TargetKind::Setting | TargetKind::Field
@@ -410,7 +410,7 @@ fn on_key(shared: &Shared, pane: usize, event: &Event) {
 
 /// Where an arrow key goes among the targets.
 #[derive(Clone, Copy)]
-enum Go {
+enum FocusMove {
     By(isize),
     To(usize),
 }

@@ -7,11 +7,11 @@ use yew::Callback;
 use super::player::Player;
 use crate::app::el::{El, el};
 
-/// Which of several panes a part shows; none where there is only one.
+/// Buttons that choose which pane is shown; `None` if there is only one pane.
 pub fn panes(
     player: &Player,
     label: &'static str,
-    shown: usize,
+    current: usize,
     on_pane: Callback<usize>,
 ) -> Option<El> {
     let names: Vec<Label> = player.read(|session| {
@@ -23,7 +23,7 @@ pub fn panes(
         el("button")
             .class("btn quiet")
             .set("type", "button")
-            .state("aria-pressed", pane == shown)
+            .state("aria-pressed", pane == current)
             .on_click(on_pane.reform(move |_| pane))
             .text(name.to_string())
     };

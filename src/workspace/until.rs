@@ -124,8 +124,8 @@ fn Until(props: &Props) -> Html {
             } else {
                 let typed = value.cast::<HtmlInputElement>().map(|field| field.value());
                 let typed = typed.filter(|typed| !typed.trim().is_empty());
-                let shown = now.as_ref().map_or("1".into(), Found::to_string);
-                (COMPARISONS[index.min(5)].0, typed.unwrap_or(shown))
+                let default_value = now.as_ref().map_or("1".into(), Found::to_string);
+                (COMPARISONS[index.min(5)].0, typed.unwrap_or(default_value))
             };
             workspace.intend(Intent::Until(Check {
                 pane: pane_id.clone(),

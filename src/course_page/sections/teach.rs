@@ -70,10 +70,10 @@ fn lesson_list(chosen: &Lesson, on_choose: Callback<Event>) -> El {
 /// links open `lesson`.
 fn actions(site: &Site, lesson: &Lesson) -> El {
     let address = Address::lesson(&lesson.slug).to_string();
-    let on_project = site.on_project.clone();
+    let on_present = site.on_present.clone();
     let present = button("present-lesson", &address, "Present").on_click(in_this_tab(move || {
         dom::enter_full_screen();
-        on_project.emit(true);
+        on_present.emit(true);
     }));
     let handover = site.handover;
     let host = button("host-room", &address, "Open a room")

@@ -13,12 +13,12 @@ use yew::Callback;
 
 use super::load;
 use super::screen::GoalView;
-use crate::content::{self, Unloaded};
+use crate::content::{self, LoadFailed};
 use crate::lesson_page::view::{LoadedActivity, PageView, Screen};
 use recorder::WorkerRecorder;
 use screen::ConsoleView;
 
-pub async fn load(slug: String, wake: Callback<()>) -> Result<LoadedActivity, Unloaded> {
+pub async fn load(slug: String, wake: Callback<()>) -> Result<LoadedActivity, LoadFailed> {
     let (goals, incident, style) = join3(
         load::fetch(Some(&slug)),
         content::fetch(&format!("{slug}.incident.bin")),

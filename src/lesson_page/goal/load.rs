@@ -13,11 +13,11 @@ use super::screen::GoalView;
 use crate::app::dom;
 use crate::app::results;
 use crate::app::storage::{self, Local};
-use crate::content::{self, Unloaded};
+use crate::content::{self, LoadFailed};
 use crate::lesson_page::view::LoadedActivity;
 use crate::workspace::puzzles;
 
-pub async fn goals(slug: Option<String>) -> Result<LoadedActivity, Unloaded> {
+pub async fn goals(slug: Option<String>) -> Result<LoadedActivity, LoadFailed> {
     Ok(LoadedActivity {
         activity: Box::new(fetch(slug.as_deref()).await?),
         draw: |page| {
@@ -28,7 +28,7 @@ pub async fn goals(slug: Option<String>) -> Result<LoadedActivity, Unloaded> {
 }
 
 /// Loads the style sheet, and the goals of a lesson that has any.
-pub async fn fetch(slug: Option<&str>) -> Result<LessonGoals, Unloaded> {
+pub async fn fetch(slug: Option<&str>) -> Result<LessonGoals, LoadFailed> {
     let goals = async {
         match slug {
             Some(slug) => content::fetch::<Vec<Goal>>(&format!("{slug}.goals.bin")).await,

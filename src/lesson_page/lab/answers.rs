@@ -7,10 +7,10 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Event;
 
 use crate::app::{outline, results};
-use crate::content::{LessonEntry, LessonRef, Whole, whole};
+use crate::content::{FullLesson, LessonEntry, LessonRef, load_full_lesson};
 use crate::lesson_page::remote;
 
-const UNLOADED: &str = "The lesson did not load. Check your connection.";
+const LOAD_FAILED: &str = "The lesson did not load. Check your connection.";
 
 type Answer = Result<JsValue, String>;
 
@@ -87,9 +87,12 @@ fn run(page: &LessonState) -> Answer {
     ]))
 }
 
-async fn course_lesson(slug: &str) -> Result<Option<Whole>, &'static str> {
+async fn course_lesson(slug: &str) -> Result<Option<FullLesson>, &'static str> {
     match LessonEntry::find(slug) {
-        Some(entry) => whole(entry.0).await.map(Some).map_err(|_| UNLOADED),
+        Some(entry) => load_full_lesson(entry.0)
+            .await
+            .map(Some)
+            .map_err(|_| LOAD_FAILED),
         None => Ok(None),
     }
 }
@@ -105,7 +108,7 @@ async fn lesson_outline(slug: &str) -> Answer {
     let Some((LessonRef(lesson), extras)) = course_lesson(slug).await? else {
         return Ok(JsValue::NULL);
     };
-    let outline = outline::load().await.map_err(|_| UNLOADED)?;
+    let outline = outline::load().await.map_err(|_| LOAD_FAILED)?;
     let goals = outline.lesson(slug).map_or(&[][..], |lesson| &lesson.goals);
     let rows = Array::new();
     let add = |id: &str, number: usize, kind: &str, title: &str, is_optional: bool| {

@@ -18,8 +18,9 @@ use crate::workspace::intent::Intent;
 use crate::workspace::keys::Press;
 use crate::workspace::panel::Panel;
 
-const RECORDING_IS_FIXED: &str = "A recording holds only what the nodes did, so it cannot show how they would \
-    react to a change. Drop the program\u{2019}s .wasm module here to inject faults.";
+const RECORDING_IS_FIXED: &str = "A recording holds only what the nodes did, so it cannot show \
+    how they would react to a change. Drop the program\u{2019}s .wasm module here to inject \
+    faults.";
 
 pub struct TestActivity {
     bridge: Bridge,

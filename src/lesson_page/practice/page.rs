@@ -20,7 +20,7 @@ use crate::app::el::el;
 use crate::app::header::header;
 use crate::app::storage::{self, Local};
 use crate::app::{Site, dom, journey, opening};
-use crate::content::{self, LessonEntry, LessonRef, Unloaded};
+use crate::content::{self, LessonEntry, LessonRef, LoadFailed};
 use crate::lesson_page::view::LoadedActivity;
 use crate::lesson_page::{Guest, LessonPage, tab_storage};
 use crate::workspace::share::to_clipboard;
@@ -56,7 +56,7 @@ pub struct CurrentProblem {
 #[derive(Debug, thiserror::Error)]
 pub enum DrawError {
     #[error("a part of the page did not load")]
-    Unloaded,
+    LoadFailed,
     #[error(transparent)]
     Address(#[from] DamagedAddress),
     #[error("this course has no such problems")]
@@ -69,9 +69,9 @@ pub enum DrawError {
     Problem(#[from] ProblemError),
 }
 
-impl From<Unloaded> for DrawError {
-    fn from(_: Unloaded) -> Self {
-        Self::Unloaded
+impl From<LoadFailed> for DrawError {
+    fn from(_: LoadFailed) -> Self {
+        Self::LoadFailed
     }
 }
 
@@ -147,8 +147,8 @@ impl Component for Page {
                 let address = Address::lesson(&PRACTICE[2..]);
                 html! { <LessonPage key={current_problem.request} {site} {lesson} {address} {guest} /> }
             }
-            Some(Err(DrawError::Unloaded)) => {
-                opening::unloaded(&site, TITLE, ctx.link().callback(|_| Msg::Retry))
+            Some(Err(DrawError::LoadFailed)) => {
+                opening::load_failed(&site, TITLE, ctx.link().callback(|_| Msg::Retry))
             }
             Some(Err(why)) => {
                 let topics = el("a")
@@ -201,7 +201,7 @@ impl Page {
     }
 }
 
-async fn topics() -> Result<&'static [Topic], Unloaded> {
+async fn topics() -> Result<&'static [Topic], LoadFailed> {
     if let Some(topics) = TOPICS.get() {
         return Ok(topics);
     }
@@ -285,7 +285,7 @@ fn guest(
         page.open(ctx, opened, Some(activity));
         dom::set_title(&title);
         // A phone's keyboard would cover the picture, and a presenter needs the letter keys.
-        if takes_typing && !ctx.props().site.room && !dom::matches("(pointer: coarse)") {
+        if takes_typing && !ctx.props().site.is_presenting && !dom::matches("(pointer: coarse)") {
             page.pending_focus = Some(Control::FirstOffer);
         }
     })))

@@ -36,10 +36,14 @@ pub fn QuestionForm(props: &Props) -> Html {
         })
     };
     let text = field(&question.text, OwnQuestion::TEXT_MAX, on_text(None)).id("own-text");
-    let options = question.options.iter().enumerate().map(|(index, words)| {
-        let input = field(words, OwnQuestion::OPTION_MAX, on_text(Some(index)));
-        labelled(format!("Option {}", letter(index)), input)
-    });
+    let options = question
+        .options
+        .iter()
+        .enumerate()
+        .map(|(index, option_text)| {
+            let input = field(option_text, OwnQuestion::OPTION_MAX, on_text(Some(index)));
+            labelled(format!("Option {}", letter(index)), input)
+        });
     let edited = draft.clone();
     let on_answer = Callback::from(move |event: Event| {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();

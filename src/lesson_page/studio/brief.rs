@@ -20,14 +20,14 @@ use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::header::home_link;
 use crate::app::storage::Local;
-use crate::content::{Unloaded, load_style};
+use crate::content::{LoadFailed, load_style};
 use crate::lesson_page::goal;
 use crate::lesson_page::menu;
 use crate::lesson_page::view::{LoadedActivity, PageView, Screen};
 use crate::workspace::keys::Press;
 use crate::workspace::panel::Panel;
 
-pub async fn load(slug: String) -> Result<LoadedActivity, Unloaded> {
+pub async fn load(slug: String) -> Result<LoadedActivity, LoadFailed> {
     let (goals, shared, brief_style) = join3(
         goal::load::fetch(Some(&slug)),
         super::load_styles(),

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::screen::StudioView;
 use crate::app::el::{El, el};
-use crate::workspace::charts::drawn::Drawn;
+use crate::workspace::charts::drawn::ChartCanvas;
 
 impl StudioView<'_> {
     pub fn charts(&self) -> El {
@@ -23,7 +23,7 @@ impl StudioView<'_> {
                 charts
                     .into_iter()
                     .map(Rc::new)
-                    .map(|chart| html! { <Drawn {chart} {theme} /> }),
+                    .map(|chart| html! { <ChartCanvas {chart} {theme} /> }),
             )
     }
 }

@@ -7,7 +7,7 @@ use faultline_run::explore::ExploreRequest;
 use yew::prelude::*;
 
 use super::sender::Sender;
-use crate::workspace::code::wire::{Heard, Wire};
+use crate::workspace::code::wire::{WorkerConnection, WorkerEvent};
 use crate::workspace::player::Player;
 
 #[derive(PartialEq, Properties)]
@@ -18,12 +18,12 @@ pub struct Props {
 }
 
 pub struct Search {
-    wire: Option<Wire>,
+    wire: Option<WorkerConnection>,
     request: EngineRequest,
 }
 
 impl Component for Search {
-    type Message = Heard<Result<Box<Findings>, String>>;
+    type Message = WorkerEvent<Result<Box<Findings>, String>>;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
@@ -34,7 +34,8 @@ impl Component for Search {
             property: String::new(),
             faults: None,
         });
-        let mut wire = Wire::without_python(move |event: Self::Message| link.send_message(event));
+        let mut wire =
+            WorkerConnection::without_python(move |event: Self::Message| link.send_message(event));
         match &mut wire {
             Some(wire) => {
                 wire.send(&request);
@@ -48,9 +49,9 @@ impl Component for Search {
 
     fn update(&mut self, ctx: &Context<Self>, event: Self::Message) -> bool {
         let progress = match event {
-            Heard::Loading(_) | Heard::Done(_) => return false,
-            Heard::EngineReply(_, progress) => progress,
-            Heard::Failed(_) => Err(
+            WorkerEvent::Loading(_) | WorkerEvent::Progress(_) => return false,
+            WorkerEvent::EngineReply(_, progress) => progress,
+            WorkerEvent::Failed(_) => Err(
                 "The test stopped unexpectedly. Check your connection and try again.".to_owned(),
             ),
         };

@@ -16,7 +16,7 @@ use yew::Callback;
 
 use super::{Draw, draw};
 use crate::app::{deferred, dom};
-use crate::content::{Unloaded, address, load_style};
+use crate::content::{LoadFailed, address, load_style};
 use crate::lesson_page::effects::tab_storage;
 use crate::workspace::download::File;
 use crate::workspace::keys::Press;
@@ -27,7 +27,7 @@ const RECORD_KEY: &str = "faultline.votes.v1";
 /// holds a Web Lock of the same name.
 const HOST_KEY: &str = "faultline-room-host";
 const BRIDGE_ID: &str = "room-bridge";
-const UNLOADED: &str = "The live room did not load. Check your connection, and reload the page.";
+const LOAD_FAILED: &str = "The live room did not load. Check your connection, and reload the page.";
 
 pub type Loaded = (Box<dyn Voting>, Draw);
 pub type Loading = Pin<Box<dyn Future<Output = Option<Loaded>>>>;
@@ -145,8 +145,8 @@ fn bridge(notify: &Callback<Message>) -> Option<Element> {
     let failed = script.clone();
     let on_error = move |_: &web_sys::Event| {
         failed.remove();
-        Unloaded::announced();
-        notify.emit(Intent::Refuse(UNLOADED.to_owned()).into());
+        LoadFailed::announced();
+        notify.emit(Intent::Refuse(LOAD_FAILED.to_owned()).into());
     };
     EventListener::once(&script, "error", on_error).forget();
     document.head()?.append_child(&script).ok()?;

@@ -6,14 +6,14 @@ use std::cell::RefCell;
 use faultline_page::studio::test::{DesignSearch, Findings, Limits};
 use faultline_run::explore::ExploreRequest;
 
-use crate::content::Unloaded;
+use crate::content::LoadFailed;
 use crate::lazy::lazy;
 
 /// Runs the next batch of the search, and encodes the findings so far.
 type Answer = fn(ExploreRequest) -> Option<Vec<u8>>;
 
 lazy! { design_search:
-    pub fn load() -> Result<Answer, Unloaded> {
+    pub fn load() -> Result<Answer, LoadFailed> {
         Ok(|request| postcard::to_allocvec(&advance(request)).ok())
     }
 }

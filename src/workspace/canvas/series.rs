@@ -30,8 +30,8 @@ impl Canvas {
         }
         self.transform(scale);
         // The backend has set colours of its own on the same context.
-        self.set.fill.set(None);
-        self.set.stroke.set(None);
+        self.state.fill.set(None);
+        self.state.stroke.set(None);
     }
 
     // Paints one shape. Errors are ignored, since only the backend's circles and text can fail.
@@ -45,7 +45,8 @@ impl Canvas {
         let path = |points| list.points(points).iter().copied().map(on_grid);
         match (shape.geometry, shape.fill, shape.stroke) {
             (Geometry::Polyline { points, .. }, _, Some(stroke)) => {
-                let style = style(theme, stroke.paint).stroke_width(fine(stroke.width) as u32);
+                let style =
+                    style(theme, stroke.paint).stroke_width(to_subpixels(stroke.width) as u32);
                 self.dashed(stroke, SUBPIXELS, || {
                     _ = backend.draw_path(path(points), &style);
                 });
@@ -62,12 +63,12 @@ impl Canvas {
     }
 }
 
-fn fine(units: f32) -> i32 {
+fn to_subpixels(units: f32) -> i32 {
     (units * SUBPIXELS).round() as i32
 }
 
 fn on_grid(point: Point) -> (i32, i32) {
-    (fine(point.x), fine(point.y))
+    (to_subpixels(point.x), to_subpixels(point.y))
 }
 
 fn style(theme: &Theme, paint: Paint) -> ShapeStyle {

@@ -12,7 +12,7 @@ use crate::app::el::el;
 use crate::workspace::canvas::Canvas;
 use crate::workspace::watch::SizeWatch;
 
-/// Where a chart has its values on the page.
+/// The position and scale of a chart's plot area on its canvas.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
     /// In the picture's units.
@@ -46,7 +46,7 @@ pub struct Props {
 
 /// A canvas in a box, with the chart's text alternative.
 #[component]
-pub fn Drawn(props: &Props) -> Html {
+pub fn ChartCanvas(props: &Props) -> Html {
     let node = use_node_ref();
     {
         let node = node.clone();

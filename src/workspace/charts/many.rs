@@ -21,20 +21,20 @@ use faultline_view::chart::{Axis, Bar, Chart};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::drawn::Drawn;
+use super::drawn::ChartCanvas;
 use crate::app::dom;
 use crate::app::el::{El, el};
-use crate::workspace::code::seeds::{Came, Seeds};
+use crate::workspace::code::seeds::{SeedProgress, Seeds};
 use crate::workspace::frames::{Frames, within};
 use crate::workspace::intent::Workspace;
 
-/// How many runs can be asked for.
-const RUNS: [u64; 4] = [20, 50, 200, 1_000];
-const RUNS_AT_FIRST: u64 = 200;
+/// The numbers of runs that the reader can choose from.
+const RUN_COUNTS: [u64; 4] = [20, 50, 200, 1_000];
+const DEFAULT_RUN_COUNT: u64 = 200;
 /// Time budget for running in each frame.
 const BUDGET_MS: f64 = 7.0;
 /// Events to process between checks of the clock.
-const BITE_EVENTS: u64 = 1_000;
+const EVENTS_PER_BATCH: u64 = 1_000;
 /// Interval between redraws while results arrive.
 const PICTURE_EVERY_MS: f64 = 250.0;
 
@@ -46,7 +46,7 @@ pub struct Props {
     pub metric: Option<&'static MetricSpec>,
 }
 
-/// Many runs.
+/// The component that repeats the run with many seeds.
 pub struct Many {
     runs: u64,
     work: Rc<RefCell<Work>>,
@@ -56,10 +56,10 @@ pub struct Many {
 /// The sweep's state, advanced in each animation frame.
 #[derive(Default)]
 struct Work {
-    by: By,
+    executor: Executor,
     state: State,
     /// The run that is repeated.
-    of: Run,
+    run: Run,
     /// The repeated run with all its parameters, in the form that links use.
     linked: Run,
     runs: u64,
@@ -69,9 +69,9 @@ struct Work {
 
 /// Where the runs are executed.
 #[derive(Default)]
-enum By {
+enum Executor {
     #[default]
-    Nobody,
+    NotStarted,
     /// This page.
     Page(Sweep),
     /// The engine, with its results so far. Dropping the handle stops it.
@@ -93,9 +93,9 @@ pub enum Msg {
     Start,
     Stop,
     /// Runs have finished on this page.
-    Came,
+    PageProgress,
     /// Runs have finished or failed in the engine.
-    Progress(Came),
+    Progress(SeedProgress),
 }
 
 impl Component for Many {
@@ -107,14 +107,14 @@ impl Component for Many {
         let shared = work.clone();
         let link = ctx.link().clone();
         let frames = Frames::new(move || {
-            let (going, is_update_due) = shared.borrow_mut().go_on();
+            let (has_more, is_update_due) = shared.borrow_mut().run_slice();
             if is_update_due {
-                link.send_message(Msg::Came);
+                link.send_message(Msg::PageProgress);
             }
-            going
+            has_more
         });
         Self {
-            runs: RUNS_AT_FIRST,
+            runs: DEFAULT_RUN_COUNT,
             work,
             frames,
         }
@@ -131,8 +131,8 @@ impl Component for Many {
                 self.frames.wake();
             }
             Msg::Stop => self.work.borrow_mut().end(State::Stopped),
-            Msg::Came => {}
-            Msg::Progress(came) => self.work.borrow_mut().take(came),
+            Msg::PageProgress => {}
+            Msg::Progress(progress) => self.work.borrow_mut().handle_progress(progress),
         }
         true
     }
@@ -144,9 +144,9 @@ impl Component for Many {
         let changed =
             work.state != State::Idle && workspace.player.read(|session| !work.is_of(session));
         let stale = changed.then(|| {
-            let words =
+            let text =
                 "The run has changed, so these results are out of date. Run again to update them.";
-            el("p").class("many-note").text(words)
+            el("p").class("many-note").text(text)
         });
         let results = ctx.props().metric.filter(|_| !outcomes.is_empty());
         let results = results.map(|spec| results_of(workspace, &work, spec, outcomes));
@@ -172,7 +172,7 @@ impl Many {
         let on_pick = link.callback(|event: Event| {
             let list = event.target_unchecked_into::<HtmlSelectElement>();
             let index = usize::try_from(list.selected_index()).unwrap_or_default();
-            Msg::Runs(RUNS.get(index).copied().unwrap_or(RUNS_AT_FIRST))
+            Msg::Runs(RUN_COUNTS.get(index).copied().unwrap_or(DEFAULT_RUN_COUNT))
         });
         let option = |runs: &u64| {
             el("option")
@@ -184,7 +184,7 @@ impl Many {
             .id("many-runs")
             .set("aria-label", "Number of runs")
             .on_change(on_pick)
-            .children(RUNS.iter().map(option));
+            .children(RUN_COUNTS.iter().map(option));
         let runs = work.state == State::Running;
         let button = el("button").id("many-run").set("type", "button");
         let button = if runs {
@@ -205,7 +205,7 @@ impl Many {
                 .set("max", work.runs.to_string())
                 .set("value", done.to_string())
         });
-        let said = match &work.state {
+        let status = match &work.state {
             State::Idle => String::new(),
             State::Running => format!("{done} of {}", work.runs),
             State::Stopped => format!("Stopped after {done} of {} runs.", work.runs),
@@ -232,28 +232,28 @@ impl Many {
                     .id("many-said")
                     .set("role", "status")
                     .set("aria-live", live)
-                    .text(said),
+                    .text(status),
             )
     }
 }
 
 impl Work {
-    fn start(session: &Session, runs: u64, notify: Callback<Came>) -> Self {
+    fn start(session: &Session, runs: u64, notify: Callback<SeedProgress>) -> Self {
         let until = session.end();
-        let by = match session.recording_of_seeds(until) {
+        let executor = match session.recording_of_seeds(until) {
             Some(recording) => {
                 let first = RecordingRequest {
                     seed: 1,
                     ..recording
                 };
-                By::Engine(Vec::new(), Some(Seeds::new(first, runs, notify)))
+                Executor::Engine(Vec::new(), Some(Seeds::new(first, runs, notify)))
             }
-            None => By::Page(Sweep::new(session, 1..=runs, until)),
+            None => Executor::Page(Sweep::new(session, 1..=runs, until)),
         };
         Self {
-            by,
+            executor,
             state: State::Running,
-            of: session.edits(),
+            run: session.edits(),
             linked: session.edits().with_all_params(session.system()),
             runs,
             until,
@@ -263,10 +263,10 @@ impl Work {
 
     /// The finished runs.
     fn outcomes(&self) -> &[SeedResult] {
-        match &self.by {
-            By::Nobody => &[],
-            By::Page(sweep) => sweep.outcomes(),
-            By::Engine(outcomes, _) => outcomes,
+        match &self.executor {
+            Executor::NotStarted => &[],
+            Executor::Page(sweep) => sweep.outcomes(),
+            Executor::Engine(outcomes, _) => outcomes,
         }
     }
 
@@ -280,36 +280,36 @@ impl Work {
     /// Stops running.
     fn end(&mut self, state: State) {
         self.state = state;
-        if let By::Engine(_, seeds) = &mut self.by {
+        if let Executor::Engine(_, seeds) = &mut self.executor {
             *seeds = None;
         }
     }
 
     /// Handles a message from the engine.
-    fn take(&mut self, came: Came) {
-        let By::Engine(outcomes, Some(_)) = &mut self.by else {
+    fn handle_progress(&mut self, progress: SeedProgress) {
+        let Executor::Engine(outcomes, Some(_)) = &mut self.executor else {
             // The message was in flight when the engine was stopped.
             return;
         };
-        match came {
-            Came::Outcomes(more) => {
+        match progress {
+            SeedProgress::Outcomes(more) => {
                 outcomes.extend(more);
                 if outcomes.len() as u64 == self.runs {
                     self.end(State::Done);
                 }
             }
-            Came::Failed(why) => self.end(State::Failed(why)),
+            SeedProgress::Failed(why) => self.end(State::Failed(why)),
         }
     }
 
     /// Runs for part of a frame. Returns whether there is more to run, and whether an update is
     /// due.
-    fn go_on(&mut self) -> (bool, bool) {
-        let (State::Running, By::Page(sweep)) = (&self.state, &mut self.by) else {
+    fn run_slice(&mut self) -> (bool, bool) {
+        let (State::Running, Executor::Page(sweep)) = (&self.state, &mut self.executor) else {
             return (false, false);
         };
         let mut failed = None;
-        let done = within(BUDGET_MS, || match sweep.step(BITE_EVENTS) {
+        let done = within(BUDGET_MS, || match sweep.step(EVENTS_PER_BATCH) {
             Ok(done) => done,
             Err(why) => {
                 failed = Some(why.to_string());
@@ -330,11 +330,11 @@ impl Work {
     /// Whether the session still has the run that was repeated, ignoring its seed.
     fn is_of(&self, session: &Session) -> bool {
         let now = Run {
-            seed: self.of.seed,
-            step: self.of.step.clone(),
+            seed: self.run.seed,
+            step: self.run.step.clone(),
             ..session.edits()
         };
-        now == self.of
+        now == self.run
     }
 
     /// The address of the run under a seed.
@@ -363,10 +363,10 @@ fn results_of(
     let mut warnings: Vec<El> = Vec::new();
     for (pane, title) in titles.iter().enumerate() {
         if let Some(ends) = EarlyEnds::among(outcomes, pane) {
-            let words = format!("{ends} Such runs count only where the metric reflects that.");
+            let text = format!("{ends} Such runs count only where the metric reflects that.");
             warnings.push(el("p").class("fault").text(match titles.len() {
-                1 => words,
-                _ => format!("{title}: {words}"),
+                1 => text,
+                _ => format!("{title}: {text}"),
             }));
         }
         for metric in metrics(outcomes, pane) {
@@ -380,7 +380,7 @@ fn results_of(
                 None => names::titled(spec),
             };
             rows.push(row(work, &name, &metric.name, &metric.summary));
-            if pictures.len() < PICTURES {
+            if pictures.len() < MAX_HISTOGRAMS {
                 let values = outcomes
                     .iter()
                     .filter_map(|outcome| outcome.number(pane, &metric.name));
@@ -388,7 +388,8 @@ fn results_of(
                 let chart = Histogram::of(&values, metric.whole)
                     .map(|histogram| chart(&histogram, &metric.summary, spec));
                 if let Some(chart) = chart {
-                    let drawn = html! { <Drawn chart={Rc::new(chart)} theme={workspace.theme} /> };
+                    let drawn =
+                        html! { <ChartCanvas chart={Rc::new(chart)} theme={workspace.theme} /> };
                     let caption = el("figcaption").text(name);
                     pictures.push(el("figure").child(caption).child(drawn).into());
                 }
@@ -417,18 +418,18 @@ fn results_of(
 }
 
 /// The most histograms to show. The table still has the figures of every pane.
-const PICTURES: usize = 4;
+const MAX_HISTOGRAMS: usize = 4;
 
 fn row(work: &Work, name: &str, metric: &str, summary: &Summary) -> El {
     let plain = |value: f64| el("td").text(short(value));
     let seed = |value: f64, seed: u64| {
-        let words = format!("Open the run with seed {seed}, which gave {}", short(value));
+        let text = format!("Open the run with seed {seed}, which gave {}", short(value));
         let cell = el("td").text(short(value)).text(" ");
         match work.address(seed) {
             Some(address) => cell.child(
                 el("a")
                     .set("href", address)
-                    .set("title", words)
+                    .set("title", text)
                     .text(format!("seed {seed}")),
             ),
             None => cell.text(format!("seed {seed}")),

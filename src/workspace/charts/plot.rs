@@ -20,9 +20,9 @@ use crate::workspace::intent::Workspace;
 use crate::workspace::watch::SizeWatch;
 
 /// More values than this are set in two columns.
-const ONE_COLUMN: usize = 4;
+const MAX_VALUES_IN_ONE_COLUMN: usize = 4;
 /// Samples that Page Up and Page Down pass over.
-const PAGE: usize = 10;
+const SAMPLES_PER_PAGE: usize = 10;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -37,10 +37,10 @@ pub struct Props {
 /// A chart over time.
 pub struct Plot {
     /// The sample whose values are read out.
-    read: Option<usize>,
+    sample: Option<usize>,
     /// The keyboard chose the sample, so it stays when the pointer leaves the chart.
     by_key: bool,
-    /// Where the chart that was drawn last has its values.
+    /// The plot area of the chart that was drawn last.
     frame: Rc<RefCell<Option<Frame>>>,
     canvas: NodeRef,
     /// The data, theme and canvas size of the last drawing.
@@ -75,7 +75,7 @@ impl Component for Plot {
             player.playing()
         });
         Self {
-            read: None,
+            sample: None,
             by_key: false,
             frame,
             canvas,
@@ -90,27 +90,27 @@ impl Component for Plot {
         match msg {
             Msg::Point(x) => {
                 let frame = self.frame.borrow();
-                let read = frame
+                let sample = frame
                     .as_ref()
                     .map(|frame| data.index_at(frame.plot.value_at(x as f32 / frame.zoom)));
                 self.by_key = false;
-                std::mem::replace(&mut self.read, read) != read
+                std::mem::replace(&mut self.sample, sample) != sample
             }
             Msg::Resized => true,
             Msg::Leave => {
-                self.read = self.read.filter(|_| self.by_key);
+                self.sample = self.sample.filter(|_| self.by_key);
                 true
             }
             Msg::Focus(focused) => {
                 // If the focus came from a click, keep the sample that the pointer chose.
-                if !focused || self.read.is_none() {
+                if !focused || self.sample.is_none() {
                     self.by_key = focused;
-                    self.read = focused.then(|| self.at_cursor(ctx));
+                    self.sample = focused.then(|| self.at_cursor(ctx));
                 }
                 true
             }
             Msg::Go => {
-                if let Some(time) = self.read.and_then(|index| data.times.get(index)) {
+                if let Some(time) = self.sample.and_then(|index| data.times.get(index)) {
                     ctx.props().on_go.emit((time * 1e9).round() as u64);
                 }
                 false
@@ -123,17 +123,20 @@ impl Component for Plot {
         let data = &ctx.props().data;
         let link = ctx.link();
         let last = data.times.len().saturating_sub(1);
-        let index = self.read.unwrap_or_else(|| self.at_cursor(ctx)).min(last);
+        let index = self.sample.unwrap_or_else(|| self.at_cursor(ctx)).min(last);
         let on_point = |event: PointerEvent| Msg::Point(event.offset_x().into());
-        let read = self.read.map(|index| index.min(last));
+        let sample = self.sample.map(|index| index.min(last));
         let more = (data.left_out > 0).then(|| {
-            let words = format!("Plus {} more in the CSV file.", data.left_out);
-            el("p").class("plot-more").text(words)
+            let note = format!("Plus {} more in the CSV file.", data.left_out);
+            el("p").class("plot-more").text(note)
         });
         el("div")
             .class("plot")
             .id("chart")
-            .flag("data-many", data.chart.lines().len() > ONE_COLUMN)
+            .flag(
+                "data-many",
+                data.chart.lines().len() > MAX_VALUES_IN_ONE_COLUMN,
+            )
             .set("tabindex", "0")
             .set("role", "slider")
             .set("aria-label", data.name.clone())
@@ -151,8 +154,8 @@ impl Component for Plot {
             .on_blur(link.callback(|_| Msg::Focus(false)))
             .child(el("canvas").set("aria-hidden", "true").node(&self.canvas))
             .child(el("i").class("plot-now"))
-            .child_some(read.map(|_| el("i").class("plot-line")))
-            .child_some(read.and_then(|index| reading(data, index)))
+            .child_some(sample.map(|_| el("i").class("plot-line")))
+            .child_some(sample.and_then(|index| reading(data, index)))
             .child_some(more)
             .into()
     }
@@ -189,7 +192,7 @@ impl Plot {
         let frame = self.frame.borrow();
         let now = workspace.player.read(|session| session.now().as_nanos());
         place(&self.canvas, frame.as_ref(), "--now", now as f64 / 1e9);
-        if let Some(time) = self.read.and_then(|index| data.times.get(index)) {
+        if let Some(time) = self.sample.and_then(|index| data.times.get(index)) {
             place(&self.canvas, frame.as_ref(), "--read", *time);
         }
         if workspace.player.playing() {
@@ -208,12 +211,12 @@ impl Plot {
 
     fn key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
         let last = ctx.props().data.times.len().saturating_sub(1);
-        let now = self.read.unwrap_or_else(|| self.at_cursor(ctx));
+        let now = self.sample.unwrap_or_else(|| self.at_cursor(ctx));
         let next = match event.key().as_str() {
             "ArrowLeft" | "ArrowDown" => now.saturating_sub(1),
             "ArrowRight" | "ArrowUp" => now + 1,
-            "PageDown" => now.saturating_sub(PAGE),
-            "PageUp" => now + PAGE,
+            "PageDown" => now.saturating_sub(SAMPLES_PER_PAGE),
+            "PageUp" => now + SAMPLES_PER_PAGE,
             "Home" => 0,
             "End" => last,
             "Enter" => {
@@ -225,7 +228,7 @@ impl Plot {
         };
         event.prevent_default();
         self.by_key = true;
-        self.read = Some(next.min(last));
+        self.sample = Some(next.min(last));
         true
     }
 }
@@ -261,7 +264,7 @@ fn reading(data: &Data, index: usize) -> Option<El> {
         el("li").child(name).child(el("b").text(number))
     };
     let values = row.iter().enumerate().map(value);
-    let many = row.len() > ONE_COLUMN;
+    let many = row.len() > MAX_VALUES_IN_ONE_COLUMN;
     let list = el("ul").flag("data-many", many).children(values);
     let moment = el("b").text(format!("{} s", short(*time)));
     let reading = el("div").class_if("plot-reading figures", *time > data.end / 2.0, "left");

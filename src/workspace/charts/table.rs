@@ -17,7 +17,7 @@ pub struct Props {
 #[component]
 pub fn Table(props: &Props) -> Html {
     let data = &props.data;
-    let head = |words: &str| el("th").set("scope", "col").text(words.to_owned());
+    let head = |label: &str| el("th").set("scope", "col").text(label.to_owned());
     let lines = 0..data.chart.lines().len();
     let heads = [head("time (s)")]
         .into_iter()

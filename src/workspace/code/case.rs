@@ -45,10 +45,10 @@ fn evidence(value: &JsValue) -> Option<Evidence> {
     })
 }
 
-/// Stands beneath the stage's heading.
+/// The note beneath the stage's heading that states the case's result.
 pub fn note(case: &TestCase, workspace: &Workspace) -> Html {
-    let button = |id: &'static str, words: &'static str, intent: Intent| {
-        button_of("why", words)
+    let button = |id: &'static str, label: &'static str, intent: Intent| {
+        button_of("why", label)
             .id(id)
             .on_click(workspace.on_intent.reform(move |_| intent.clone()))
     };

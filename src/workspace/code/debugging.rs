@@ -92,27 +92,27 @@ impl Code {
         let link = editor.debugging();
         let player = &workspace.player;
         let pane = workspace.followed;
-        let is_coming = player.read(Session::needs_recording);
+        let is_pending = player.read(Session::needs_recording);
         let unstaged = self.last.unstaged.clone().filter(|_| self.has_failed());
         let is_staged = unstaged.is_none();
         let run = unstaged
             .or_else(|| player.read(|session| session.recording_of_seeds(session.end())))
             .map(|request| (pane.min(request.panes.len() - 1), request))
-            .filter(|_| !is_coming);
+            .filter(|_| !is_pending);
         match &run {
             Some(_) if run == self.debugger.last_sent => {}
             Some((pane, request)) => {
                 let bytes = postcard::to_allocvec(request).unwrap_or_default();
                 link.set_run(&bytes, *pane, &request.code, is_staged);
             }
-            None => link.clear_run(is_coming),
+            None => link.clear_run(is_pending),
         }
         self.debugger.last_sent = run;
 
         let cursor = player.read(|session| {
             let lab = session.lab(pane.min(session.pane_count() - 1));
             let cursor = (session.now().as_nanos(), lab.last_entry());
-            (session.is_settled() && !is_coming).then_some(cursor)
+            (session.is_settled() && !is_pending).then_some(cursor)
         });
         if let Some((at, entry)) = cursor {
             link.set_cursor(at as f64, entry as f64, player.playing());
@@ -125,7 +125,7 @@ impl Code {
         let case = ctx.props().case.as_ref();
         let unjudged = case.filter(|case| case.needs_judging() && is_staged);
         link.set_unjudged(unjudged.map_or("", |case| &case.scenario));
-        if let Some(evidence) = self.debugger.opening.take_if(|_| !is_coming) {
+        if let Some(evidence) = self.debugger.opening.take_if(|_| !is_pending) {
             link.open(&evidence);
         }
     }

@@ -21,7 +21,7 @@ const OLDER: &str = "* Measured by an earlier version of the course. Load the de
 
 /// A lesson's designs.
 #[derive(Default)]
-pub struct Kept {
+pub struct SavedDesigns {
     designs: Designs,
     /// For each design, whether another version of the site measured it.
     is_older: Vec<bool>,
@@ -39,7 +39,7 @@ fn key(player: &Player) -> String {
 
 /// Whether this device has saved designs for the lesson. For a system whose runs pass or fail, only
 /// an earlier release can have saved any.
-pub fn are_kept(player: &Player) -> bool {
+pub fn any_saved(player: &Player) -> bool {
     Local.get(&key(player)).is_some()
 }
 
@@ -47,12 +47,12 @@ pub fn are_kept(player: &Player) -> bool {
 pub fn of_run(player: &Player, code_state: &CodeState, figures: Vec<f64>) -> Option<Design> {
     let code = player.read(|session| session.code().to_owned());
     let is_compared =
-        !figures.is_empty() && (!is_judged(player.read(Session::system)) || are_kept(player));
+        !figures.is_empty() && (!is_judged(player.read(Session::system)) || any_saved(player));
     (code_state.take_attempt(&code) && is_compared).then_some(Design { code, figures })
 }
 
 /// The lesson's designs on this device, after adding a new one.
-pub fn keep(player: &Player, new: Option<Design>) -> Kept {
+pub fn keep(player: &Player, new: Option<Design>) -> SavedDesigns {
     let key = key(player);
     let mut designs = storage::read(&key, Designs::from_text);
     let mut measured = storage::measured(&key);
@@ -61,7 +61,7 @@ pub fn keep(player: &Player, new: Option<Design>) -> Kept {
         storage::write(&key, &designs.to_text());
     }
     let is_older = designs.0.iter().map(|design| !measured.has_design(design));
-    Kept {
+    SavedDesigns {
         is_older: is_older.collect(),
         designs,
     }
@@ -70,18 +70,18 @@ pub fn keep(player: &Player, new: Option<Design>) -> Kept {
 /// The recent designs, latest first, each with a button that restores it. Beneath them is `luck`,
 /// the latest design's results over many seeds.
 pub fn show(
-    Kept { designs, is_older }: &Kept,
+    SavedDesigns { designs, is_older }: &SavedDesigns,
     luck: Option<El>,
     info: &SystemInfo,
     load: &Callback<String>,
 ) -> Option<El> {
     let best = designs.best();
     let head = info.compares.iter().map(|name| heading(info, name));
-    let row = |(place, design): (usize, &Design)| {
-        let is_best = best == Some(place);
+    let row = |(row_index, design): (usize, &Design)| {
+        let is_best = best == Some(row_index);
         let cells = design.figures.iter().enumerate().map(|(index, figure)| {
             let mark = (is_best && index == 0).then(|| el("small").text(" best"));
-            let star = if is_older[place] && index == 0 {
+            let star = if is_older[row_index] && index == 0 {
                 "*"
             } else {
                 ""
@@ -128,10 +128,10 @@ pub fn rounded(figure: f64) -> String {
 fn heading(info: &SystemInfo, name: &str) -> El {
     let spec = info.metrics.iter().find(|spec| spec.describes(name));
     let (unit, help) = spec.map_or(("", ""), |spec| (spec.unit, spec.help));
-    let words = name.replace('_', " ");
-    let words = match unit {
-        _ if unit.is_empty() || words.contains(unit) => words,
-        unit => format!("{}, {unit}", words.trim_end_matches(" usd")),
+    let label = name.replace('_', " ");
+    let label = match unit {
+        _ if unit.is_empty() || label.contains(unit) => label,
+        unit => format!("{}, {unit}", label.trim_end_matches(" usd")),
     };
-    el("th").set("scope", "col").set("title", help).text(words)
+    el("th").set("scope", "col").set("title", help).text(label)
 }

@@ -13,7 +13,7 @@ use faultline_run::{MAX_CODE_BYTES, ProgramError};
 use super::address;
 use crate::app::dom;
 use crate::app::el::{El, el};
-use crate::content::{self, Unloaded};
+use crate::content::{self, LoadFailed};
 
 /// An event from the editor.
 pub enum Event {
@@ -103,13 +103,13 @@ pub struct Editor {
 impl Editor {
     /// Puts an editor into an element; none where its script has not loaded.
     pub fn new(host: &Element, text: &str, system: &str, notify: Callback<Event>) -> Option<Self> {
-        let notify = Closure::new(move |what: String, value: JsValue| {
+        let notify = Closure::new(move |kind: String, value: JsValue| {
             let text = value.as_string().unwrap_or_default();
-            notify.emit(match what.as_str() {
+            notify.emit(match kind.as_str() {
                 "changed" => Event::Changed(text),
                 "run" => Event::Run,
                 "opened" => Event::Opened(Ok(text)),
-                "passed" | "tested" => Event::Tested(what == "passed", text),
+                "passed" | "tested" => Event::Tested(kind == "passed", text),
                 "show" => Event::Show(value),
                 "judged" => Event::Judged(value),
                 "debugger" => Event::Debugger(value),
@@ -136,7 +136,7 @@ impl Editor {
         self.mounted.set_text(text);
     }
 
-    /// Marks what is wrong, or nothing.
+    /// Marks an error in the text, or clears the mark.
     pub fn set_fault(&self, fault: Option<&ProgramError>) {
         let Some(fault) = fault else {
             return self.mounted.set_fault(&JsValue::NULL);
@@ -161,7 +161,7 @@ impl Editor {
     /// Highlights those of a narration's bold phrases that are code. Single names are skipped,
     /// because they are marked on the stage instead.
     pub fn set_quoted(&self, mut marks: Vec<String>) {
-        marks.retain(|words| words.contains(['(', '=', ' ']));
+        marks.retain(|phrase| phrase.contains(['(', '=', ' ']));
         self.mounted.set_quoted(&marks.join("\n"));
     }
 
@@ -178,7 +178,7 @@ impl Editor {
         self.mounted.run_tests();
     }
 
-    /// Stops them.
+    /// Stops the exercise's tests.
     pub fn stop_tests(&self) {
         self.mounted.stop_tests();
     }
@@ -193,12 +193,12 @@ impl Editor {
         self.mounted.download(name);
     }
 
-    /// Puts the cursor at a place.
+    /// Moves the editor's cursor to a line and a column.
     pub fn go_to(&self, line: u32, column: u32) {
         self.mounted.go_to(line, column);
     }
 
-    /// Its link to the debugger.
+    /// The editor's link to the debugger.
     pub fn debugging(&self) -> Debugging {
         self.mounted.debugging()
     }
@@ -215,7 +215,8 @@ impl Drop for Editor {
     }
 }
 
-/// A place for a part of the debugger, which loads when the first of them is on the page.
+/// A placeholder for a part of the debugger. The debugger loads when the first placeholder is on
+/// the page.
 pub fn debugger_part(name: &'static str) -> El {
     el("debug-part").set("name", name)
 }
@@ -261,15 +262,15 @@ pub fn load(notify: Callback<bool>) {
     script.set_id(ID);
     script.set_src(&address("editor.js"));
     let loaded = notify.clone();
-    let there = move |_: &web_sys::Event| {
+    let on_load = move |_: &web_sys::Event| {
         spawn_local(async move {
             dom::yield_to_browser().await;
             loaded.emit(is_loaded());
         });
     };
-    EventListener::once(&script, "load", there).forget();
+    EventListener::once(&script, "load", on_load).forget();
     let failed = move |_: &web_sys::Event| {
-        Unloaded::announced();
+        LoadFailed::announced();
         notify.emit(false);
     };
     EventListener::once(&script, "error", failed).forget();

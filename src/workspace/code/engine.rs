@@ -12,11 +12,11 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
-use super::wire::{self, Failure, Heard, Loading, Wire};
+use super::wire::{self, Failure, Loading, WorkerConnection, WorkerEvent};
 use crate::app::{dom, warm_up};
 
-/// A recording that has taken this long is ended when a newer one is wanted.
-const PATIENCE_MS: f64 = 700.0;
+/// A recording that has taken this long is cancelled when a newer one is requested.
+const CANCEL_AFTER_MS: f64 = 700.0;
 /// A run that took longer than this to fail is not repeated for the stage.
 const REPEAT_MAX_MS: f64 = 10_000.0;
 
@@ -31,13 +31,13 @@ pub enum Outcome {
     Raised(ProgramError, Recorded),
     /// The reader stopped it.
     Stopped,
-    /// The engine did not answer; why not.
-    Lost(String),
+    /// The engine did not answer; holds the reason.
+    EngineFailed(String),
 }
 
 /// The engine's current activity.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Doing {
+pub struct EngineStatus {
     /// A program runs, or waits for the engine.
     pub runs: bool,
     /// How much of it is done, from 0 to 1.
@@ -62,7 +62,7 @@ struct Job {
 
 #[derive(Default)]
 struct Client {
-    wire: Option<Wire>,
+    wire: Option<WorkerConnection>,
     loading: Option<Loading>,
     /// Whether this worker replaces one that was ended. If so, its loading status must not hide the
     /// reason why the old one ended.
@@ -72,8 +72,8 @@ struct Client {
     /// The last request that failed, which would fail again if repeated.
     failed: Option<RecordingRequest>,
     checking: Option<(u32, Callback<Option<ProgramError>>)>,
-    watcher: Option<Callback<Doing>>,
-    stage_watcher: Option<Callback<Doing>>,
+    watcher: Option<Callback<EngineStatus>>,
+    stage_watcher: Option<Callback<EngineStatus>>,
     is_prepared: bool,
 }
 
@@ -90,11 +90,11 @@ pub fn record(recording: RecordingRequest, callback: Callback<Outcome>) {
         }
         client.failed = None;
         client.next = None;
-        let is_busy = client.wire.as_ref().is_some_and(Wire::is_busy);
+        let is_busy = client.wire.as_ref().is_some_and(WorkerConnection::is_busy);
         match &client.job {
             Some(job) if job.recording == recording => return false,
-            Some(job) if gives_way(&job.recording, &recording) => {}
-            Some(job) if is_busy && dom::clock_ms() - job.since_ms < PATIENCE_MS => {
+            Some(job) if can_switch(&job.recording, &recording) => {}
+            Some(job) if is_busy && dom::clock_ms() - job.since_ms < CANCEL_AFTER_MS => {
                 client.next = Some((recording, callback));
                 return false;
             }
@@ -121,7 +121,7 @@ pub fn rehearse_on(copy: Session, until: Time) {
 
 /// Whether the worker can switch from the running recording to the next one by itself. It then need
 /// not be replaced, and keeps its checkpoints.
-fn gives_way(running: &RecordingRequest, next: &RecordingRequest) -> bool {
+fn can_switch(running: &RecordingRequest, next: &RecordingRequest) -> bool {
     !running.protocol.is_empty() && running.panes.len() == 1 && running.code == next.code
 }
 
@@ -140,7 +140,7 @@ pub fn prepare() {
 pub fn follow(cursor_nanos: u64) {
     CLIENT.with_borrow(|client| {
         if let Some(wire) = &client.wire {
-            wire.point_at(cursor_nanos);
+            wire.set_cursor(cursor_nanos);
         }
     });
 }
@@ -170,35 +170,35 @@ pub fn check(system: &str, code: String, callback: Callback<Option<ProgramError>
 
 /// Subscribes to the engine's activity, and returns the current state. Only an editor subscribes,
 /// so this also starts loading the engine in the background.
-pub fn watch(callback: Callback<Doing>) -> Doing {
+pub fn watch(callback: Callback<EngineStatus>) -> EngineStatus {
     CLIENT.with_borrow_mut(|client| {
         client.watcher = Some(callback);
         client.preload();
-        client.doing()
+        client.engine_status()
     })
 }
 
 /// [`watch`] for a protocol's stage, where any change needs the engine.
-pub fn watch_for_stage(callback: Callback<Doing>) -> Doing {
+pub fn watch_for_stage(callback: Callback<EngineStatus>) -> EngineStatus {
     CLIENT.with_borrow_mut(Client::preload);
     observe_for_stage(callback)
 }
 
 /// [`watch_for_stage`] without loading the engine, which a tape may make unnecessary.
-pub fn observe_for_stage(callback: Callback<Doing>) -> Doing {
+pub fn observe_for_stage(callback: Callback<EngineStatus>) -> EngineStatus {
     CLIENT.with_borrow_mut(|client| {
         client.stage_watcher = Some(callback);
-        client.doing()
+        client.engine_status()
     })
 }
 
 fn notify() {
-    let (watchers, doing) = CLIENT.with_borrow(|client| {
+    let (watchers, engine_status) = CLIENT.with_borrow(|client| {
         let watchers = [client.watcher.clone(), client.stage_watcher.clone()];
-        (watchers, client.doing())
+        (watchers, client.engine_status())
     });
     for watcher in watchers.into_iter().flatten() {
-        watcher.emit(doing);
+        watcher.emit(engine_status);
     }
 }
 
@@ -223,30 +223,32 @@ fn finish(outcome: Outcome) {
     }
 }
 
-fn heard(said: Heard) {
-    match said {
-        Heard::Loading(loading) => CLIENT.with_borrow_mut(|client| {
+fn handle_event(event: WorkerEvent) {
+    match event {
+        WorkerEvent::Loading(loading) => CLIENT.with_borrow_mut(|client| {
             // The wait for the build is not part of a run's time.
             if let (Some(Loading::AwaitsBuild), Some(job)) = (client.loading, &mut client.job) {
                 job.since_ms = dom::clock_ms();
             }
             client.loading = loading;
         }),
-        Heard::Done(done) => CLIENT.with_borrow_mut(|client| {
+        WorkerEvent::Progress(done) => CLIENT.with_borrow_mut(|client| {
             if let Some(job) = &mut client.job {
                 job.done = done;
                 job.began_ms.get_or_insert_with(dom::clock_ms);
             }
         }),
-        Heard::EngineReply(id, EngineReply::Recorded(result)) => recorded(id, result),
-        Heard::EngineReply(id, EngineReply::Checked(fault)) => checked(id, fault),
-        Heard::EngineReply(..) => finish(Outcome::Lost(wire::OTHER_VERSION.to_owned())),
-        Heard::Failed(failure) => failed(failure),
+        WorkerEvent::EngineReply(id, EngineReply::Recorded(result)) => on_recorded(id, result),
+        WorkerEvent::EngineReply(id, EngineReply::Checked(fault)) => checked(id, fault),
+        WorkerEvent::EngineReply(..) => {
+            finish(Outcome::EngineFailed(wire::OTHER_VERSION.to_owned()))
+        }
+        WorkerEvent::Failed(failure) => failed(failure),
     }
     notify();
 }
 
-fn recorded(id: u32, result: Result<Recorded, ProgramError>) {
+fn on_recorded(id: u32, result: Result<Recorded, ProgramError>) {
     let job = CLIENT.with_borrow_mut(|client| {
         let job = client.job.as_mut().filter(|job| job.id == id)?;
         let rehearsal = job.rehearsal.take();
@@ -273,7 +275,7 @@ fn recorded(id: u32, result: Result<Recorded, ProgramError>) {
             }
         }
         (Ok(recorded), None) => finish(Outcome::Recorded(recorded, took_ms)),
-        (Ok(recorded), Some(((mut copy, until), asked))) => spawn_local(async move {
+        (Ok(recorded), Some(((mut copy, until), recording_request))) => spawn_local(async move {
             dom::yield_to_browser().await;
             if copy.play(recorded.clone()).is_ok() {
                 copy.seek(until, 0);
@@ -281,7 +283,7 @@ fn recorded(id: u32, result: Result<Recorded, ProgramError>) {
                 warm_up::stage(&copy).await;
             }
             // Another job may have taken over, even with the same id in a new worker.
-            let is_same = |job: &Job| job.id == id && job.recording == asked;
+            let is_same = |job: &Job| job.id == id && job.recording == recording_request;
             if CLIENT.with_borrow(|client| client.job.as_ref().is_some_and(is_same)) {
                 finish(Outcome::Recorded(recorded, took_ms));
             }
@@ -290,8 +292,9 @@ fn recorded(id: u32, result: Result<Recorded, ProgramError>) {
 }
 
 fn checked(id: u32, fault: Option<ProgramError>) {
-    let asked = CLIENT.with_borrow_mut(|client| client.checking.take_if(|(asked, _)| *asked == id));
-    if let Some((_, callback)) = asked {
+    let pending =
+        CLIENT.with_borrow_mut(|client| client.checking.take_if(|(request, _)| *request == id));
+    if let Some((_, callback)) = pending {
         callback.emit(fault);
     }
 }
@@ -326,15 +329,15 @@ fn failed(failure: Failure) {
         }
     });
     finish(match failure.line {
-        0 => Outcome::Lost(fault.message),
+        0 => Outcome::EngineFailed(fault.message),
         _ => Outcome::Fault(fault),
     });
 }
 
 impl Client {
-    fn doing(&self) -> Doing {
+    fn engine_status(&self) -> EngineStatus {
         let runs = self.job.is_some();
-        Doing {
+        EngineStatus {
             runs,
             done: self.job.as_ref().map_or(0.0, |job| job.done),
             loading: self.loading.filter(|_| runs || !self.is_replacement),
@@ -345,7 +348,7 @@ impl Client {
         let id = self.send(&EngineRequest::Record(recording.clone()));
         if id.is_none() {
             // Later, because the client is borrowed now.
-            Timeout::new(0, || failed(Failure::unloaded(0))).forget();
+            Timeout::new(0, || failed(Failure::load_failed(0))).forget();
         }
         self.job = Some(Job {
             id: id.unwrap_or_default(),
@@ -398,9 +401,9 @@ impl Client {
         self.connect().map(|wire| wire.send(request))
     }
 
-    fn connect(&mut self) -> Option<&mut Wire> {
+    fn connect(&mut self) -> Option<&mut WorkerConnection> {
         if self.wire.is_none() {
-            self.wire = Wire::new(heard);
+            self.wire = WorkerConnection::new(handle_event);
         }
         self.wire.as_mut()
     }

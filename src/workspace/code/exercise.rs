@@ -56,7 +56,7 @@ impl Code {
         spawn_local(async move {
             let failure = field(&test, "failure");
             let Ok(Some(run)) = content::run_in(&text(&failure, "link"), &lesson.0).await else {
-                return link.send_message(Msg::Unloaded);
+                return link.send_message(Msg::LoadFailed);
             };
             // Mark the tested program as seen, so that it does not replace any edits made since the
             // test.

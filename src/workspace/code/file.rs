@@ -36,7 +36,7 @@ impl File {
 
     /// Whether a program may replace the editor's text. The protocol's source never replaces an
     /// exercise.
-    pub fn takes(&self, code: &str) -> bool {
+    pub fn accepts(&self, code: &str) -> bool {
         !code.is_empty() && (self.protocol().is_none() || !is_protocol(code))
     }
 
@@ -68,14 +68,14 @@ impl File {
     }
 
     /// The learner's latest text for this file; empty if there is none.
-    pub fn written(&self) -> String {
+    pub fn latest_text(&self) -> String {
         history::latest(&Local, &self.key())
     }
 
     /// The text that the editor opens with. This is the running program, so that the editor matches
     /// the stage; failing that, the learner's latest text; failing that, the original.
     pub fn first_text(&self, running: &str) -> String {
-        let own = self.written();
+        let latest = self.latest_text();
         let original = self.original();
         // Returning from the protocol's steps loads the starter again, which must not hide the work.
         let is_start = self
@@ -83,10 +83,10 @@ impl File {
             .is_some_and(|protocol| running == protocol || running == original);
         if !running.is_empty() && !is_start {
             running.to_owned()
-        } else if own.is_empty() {
+        } else if latest.is_empty() {
             original
         } else {
-            own
+            latest
         }
     }
 
@@ -101,7 +101,7 @@ impl File {
 
     /// Whether a program that the page opens with is neither the lesson's nor the learner's latest.
     pub fn is_from_link(&self, running: &str) -> bool {
-        self.takes(running) && !self.is_given(running) && running != self.written()
+        self.accepts(running) && !self.is_given(running) && running != self.latest_text()
     }
 
     /// The text that *Reset* restores.
@@ -128,15 +128,16 @@ impl File {
 
     /// Texts that can be loaded, each with a label: the lesson's, and what the learner wrote last
     /// if that is not in the editor.
-    pub fn choices(&self, now: &str) -> Vec<(String, String)> {
+    pub fn choices(&self, current_text: &str) -> Vec<(String, String)> {
         let examples = self.lesson.0.code.iter().flat_map(|code| &code.examples);
         let examples = examples.filter(|example| {
             self.system.protocol.is_none() || is_protocol(&example.code) == self.is_protocol
         });
         let examples = examples.map(|example| (example.label.clone(), example.code.clone()));
-        let own = Some(self.written()).filter(|code| !code.is_empty() && code != now);
+        let latest =
+            Some(self.latest_text()).filter(|code| !code.is_empty() && code != current_text);
         examples
-            .chain(own.map(|code| ("Your latest code".to_owned(), code)))
+            .chain(latest.map(|code| ("Your latest code".to_owned(), code)))
             .collect()
     }
 }

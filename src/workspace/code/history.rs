@@ -48,9 +48,9 @@ impl Component for History {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Some(shown) = self.versions.get(self.chosen) else {
-            let words = "Nothing here yet. Your program is saved in this browser as you type.";
-            return el("p").text(words).into();
+        let Some(selected) = self.versions.get(self.chosen) else {
+            let text = "Nothing here yet. Your program is saved in this browser as you type.";
+            return el("p").text(text).into();
         };
         let row = |(index, version): (usize, &Version)| {
             let radio = el("input")
@@ -60,7 +60,7 @@ impl Component for History {
                 .on_change(ctx.link().callback(move |_| index));
             el("label")
                 .child(radio)
-                .child(el("span").text(when(version)))
+                .child(el("span").text(saved_at(version)))
                 .child(el("small").text(summary(version)))
         };
         let list = el("div")
@@ -73,8 +73,8 @@ impl Component for History {
             .set("tabindex", "0")
             .set("role", "region")
             .set("aria-label", "The selected version")
-            .text(shown.code.clone());
-        let code = shown.code.clone();
+            .text(selected.code.clone());
+        let code = selected.code.clone();
         let restore = ctx.props().on_restore.reform(move |_| {
             // The editor cannot take the focus while a modal dialog is open.
             if let Some(dialog) = dom::document().get_element_by_id(ID) {
@@ -98,7 +98,7 @@ impl Component for History {
     }
 }
 
-fn when(version: &Version) -> String {
+fn saved_at(version: &Version) -> String {
     match version.saved_ms {
         0 => "Saved earlier".to_owned(),
         ms => Date::new(&(ms as f64).into())

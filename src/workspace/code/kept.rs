@@ -11,7 +11,7 @@ use yew::Callback;
 
 /// How the last run of a program went.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Last {
+pub struct RunOutcome {
     /// The program's error, if any.
     pub fault: Option<ProgramError>,
     /// The program in which that happened, if it was run.
@@ -19,19 +19,19 @@ pub struct Last {
     /// The run that failed, if the stage cannot show it.
     pub unstaged: Option<RecordingRequest>,
     /// The error, or how it went, in a sentence.
-    pub said: String,
+    pub message: String,
     /// The program's printed output.
     pub printed: Vec<String>,
     /// The design that it built, if that is to be compared with earlier designs.
     pub design: Option<Design>,
 }
 
-impl Last {
+impl RunOutcome {
     /// Adapts the outcome to the editor's text, so that an error in a different program is not
     /// marked in it.
     pub fn for_text(self, text: &str) -> Self {
         match (&self.failed_code, &self.fault) {
-            (Some(code), Some(fault)) if code != text => Self::said(&format!(
+            (Some(code), Some(fault)) if code != text => Self::with_message(&format!(
                 "Before your latest edits, the program failed: {}",
                 with_stop(&fault.message)
             )),
@@ -40,9 +40,9 @@ impl Last {
     }
 
     /// An outcome with only a message.
-    pub fn said(said: &str) -> Self {
+    pub fn with_message(message: &str) -> Self {
         Self {
-            said: said.to_owned(),
+            message: message.to_owned(),
             ..Self::default()
         }
     }
@@ -53,9 +53,9 @@ impl Last {
 /// The root component creates this, because it outlives an editor, and some of it a lesson.
 #[derive(Default)]
 pub struct CodeState {
-    last: RefCell<Last>,
+    last: RefCell<RunOutcome>,
     /// The error at which the run on the stage ends, which later errors do not replace.
-    staged_error: RefCell<Last>,
+    staged_error: RefCell<RunOutcome>,
     on_outcome: RefCell<Callback<()>>,
     on_run: RefCell<Callback<()>>,
     on_debug: RefCell<Callback<Evidence>>,
@@ -81,7 +81,7 @@ impl PartialEq for CodeState {
 
 impl CodeState {
     /// How the last run went.
-    pub fn last(&self) -> Last {
+    pub fn last(&self) -> RunOutcome {
         self.last.borrow().clone()
     }
 
@@ -93,7 +93,7 @@ impl CodeState {
     }
 
     /// Stores a run's outcome, and notifies the editor.
-    pub fn report(&self, last: Last) {
+    pub fn report(&self, last: RunOutcome) {
         *self.last.borrow_mut() = last;
         self.stand_in.take();
         let on_outcome = self.on_outcome.borrow().clone();
@@ -101,7 +101,7 @@ impl CodeState {
     }
 
     /// Reports a run that ended in an error, and is shown on the stage up to that error.
-    pub fn report_staged_error(&self, last: Last) {
+    pub fn report_staged_error(&self, last: RunOutcome) {
         *self.staged_error.borrow_mut() = last;
         self.repeat_staged_error();
     }

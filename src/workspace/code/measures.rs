@@ -8,11 +8,11 @@ use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 
 use super::ranks::{self, Ranks};
-use super::seeds::{Came, Tally};
+use super::seeds::{SeedProgress, Tally};
 use super::{Code, designs, luck};
 use crate::app::dom;
 use crate::app::el::El;
-use crate::content::Unloaded;
+use crate::content::LoadFailed;
 use crate::lazy::lazy;
 use crate::workspace::intent::Workspace;
 
@@ -22,9 +22,9 @@ pub(super) enum Msg {
     Design(Option<Design>),
     Ranks(ranks::Msg),
     /// The run is to be repeated with other seeds.
-    Luck,
+    MoreSeeds,
     /// Results of the runs with other seeds.
-    Lucky(Came),
+    SeedResults(SeedProgress),
     /// The code has loaded for this request.
     Loaded(&'static Loaded, Box<Msg>),
 }
@@ -33,7 +33,7 @@ pub(super) enum Msg {
 #[derive(Default)]
 pub(super) struct Measures {
     loaded: Option<&'static Loaded>,
-    designs: designs::Kept,
+    designs: designs::SavedDesigns,
     ranks: Ranks,
     luck: Option<Tally>,
 }
@@ -46,7 +46,7 @@ pub(super) struct Loaded {
 }
 
 lazy! { measures:
-    fn load() -> Result<&'static Loaded, Unloaded> {
+    fn load() -> Result<&'static Loaded, LoadFailed> {
         Ok(&Loaded { update, ranks: Ranks::show, figures })
     }
 }
@@ -64,7 +64,7 @@ impl Measures {
                 spawn_local(async move {
                     link.send_message(match load().await {
                         Ok(loaded) => super::Msg::Measure(Msg::Loaded(loaded, Box::new(msg))),
-                        Err(Unloaded) => super::Msg::Unloaded,
+                        Err(LoadFailed) => super::Msg::LoadFailed,
                     });
                 });
             }
@@ -87,7 +87,7 @@ impl Measures {
         self.luck = None;
     }
 
-    pub fn has_luck(&self) -> bool {
+    pub fn has_seed_results(&self) -> bool {
         self.luck.is_some()
     }
 
@@ -95,8 +95,8 @@ impl Measures {
     pub fn ranks(&self, workspace: &Workspace, link: &Scope<Code>) -> Option<El> {
         let notify = to_ranks(link);
         let info = workspace.player.read(Session::system);
-        let shown = (self.loaded).and_then(|loaded| (loaded.ranks)(&self.ranks, info, &notify));
-        shown.or_else(|| ranks::offer(&workspace.player, &notify))
+        let ranking = (self.loaded).and_then(|loaded| (loaded.ranks)(&self.ranks, info, &notify));
+        ranking.or_else(|| ranks::offer(&workspace.player, &notify))
     }
 
     /// A sentence on the other seeds, and the table of designs.
@@ -107,10 +107,10 @@ impl Measures {
 
 fn figures(measures: &Measures, info: &SystemInfo, link: &Scope<Code>) -> [Option<El>; 2] {
     let luck = measures.luck.as_ref();
-    let (said, range) = luck.map(|tally| luck::show(tally, info)).unzip();
+    let (summary, range) = luck.map(|tally| luck::show(tally, info)).unzip();
     let load = link.callback(super::Msg::Design);
     let table = designs::show(&measures.designs, range.flatten(), info, &load);
-    [said, table]
+    [summary, table]
 }
 
 fn to_ranks(link: &Scope<Code>) -> yew::Callback<ranks::Msg> {
@@ -121,15 +121,15 @@ fn update(measures: &mut Measures, msg: Msg, workspace: &Workspace, link: &Scope
     match msg {
         Msg::Design(new) => measures.designs = designs::keep(&workspace.player, new),
         Msg::Ranks(msg) => measures.ranks.update(msg, workspace, &to_ranks(link)),
-        Msg::Luck => {
+        Msg::MoreSeeds => {
             let runs = |session: &Session| session.recording_of_seeds(session.end());
-            let notify = link.callback(|came| super::Msg::Measure(Msg::Lucky(came)));
+            let notify = link.callback(|progress| super::Msg::Measure(Msg::SeedResults(progress)));
             let recording = workspace.player.read(runs);
             measures.luck = recording.map(|recording| Tally::new(recording, notify));
         }
-        Msg::Lucky(came) => {
+        Msg::SeedResults(progress) => {
             if let Some(luck) = &mut measures.luck {
-                luck.take(came);
+                luck.take(progress);
                 if !luck.runs() {
                     dom::reveal_soon("#code-luck-said");
                 }

@@ -8,33 +8,33 @@ use faultline_systems::text::grouped;
 use gloo_timers::callback::Timeout;
 use yew::Callback;
 
-use super::seeds::{Came, SEEDS, Tally};
+use super::seeds::{SEEDS, SeedProgress, Tally};
 use crate::app::el::{El, el};
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::player::Player;
 
 /// Events of a ranking to process before yielding to the reader's input.
-const BITE_EVENTS: u64 = 20_000;
+const EVENTS_PER_BATCH: u64 = 20_000;
 
 /// Messages that drive the ranking.
 pub enum Msg {
     /// Start a ranking.
     Rank,
     /// Run the ranking's next batch of events.
-    Bite,
+    RunBatch,
     /// Start a ranking over many seeds.
     RankSeeds,
     /// Results of the ranking over many seeds.
-    Came(Came),
+    SeedResults(SeedProgress),
 }
 
-/// A ranking, while it is measured and after; none before it is asked for.
+/// The state of a ranking, during and after its measurement.
 #[derive(Default)]
 pub struct Ranks {
     ranking: Option<Ranking>,
     /// Whether every algorithm in the ranking has finished running.
-    through: bool,
-    bite: Option<Timeout>,
+    is_finished: bool,
+    batch_timer: Option<Timeout>,
     /// The ranking over many seeds.
     over_seeds: Option<(SeedRanking, Tally)>,
 }
@@ -48,16 +48,16 @@ impl Ranks {
                     Ok(ranking) => self.ranking = ranking,
                     Err(error) => workspace.intend(Intent::Refuse(error.to_string())),
                 }
-                self.through = false;
+                self.is_finished = false;
                 self.over_seeds = None;
-                self.bite_soon(notify);
+                self.schedule_batch(notify);
             }
-            Msg::Bite => {
-                self.bite = None;
+            Msg::RunBatch => {
+                self.batch_timer = None;
                 if let Some(ranking) = &mut self.ranking {
-                    self.through = ranking.step(BITE_EVENTS);
-                    if !self.through {
-                        self.bite_soon(notify);
+                    self.is_finished = ranking.step(EVENTS_PER_BATCH);
+                    if !self.is_finished {
+                        self.schedule_batch(notify);
                     }
                 }
             }
@@ -66,15 +66,16 @@ impl Ranks {
                 .read(|session| SeedRanking::new(session, 0))
             {
                 Ok(Some(ranking)) => {
-                    let tally = Tally::new(ranking.recording.clone(), notify.reform(Msg::Came));
+                    let tally =
+                        Tally::new(ranking.recording.clone(), notify.reform(Msg::SeedResults));
                     self.over_seeds = Some((ranking, tally));
                 }
                 Ok(None) => {}
                 Err(error) => workspace.intend(Intent::Refuse(error.to_string())),
             },
-            Msg::Came(came) => {
+            Msg::SeedResults(progress) => {
                 if let Some((_, tally)) = &mut self.over_seeds {
-                    tally.take(came);
+                    tally.take(progress);
                 }
             }
         }
@@ -93,9 +94,9 @@ impl Ranks {
         }
     }
 
-    fn bite_soon(&mut self, notify: &Callback<Msg>) {
+    fn schedule_batch(&mut self, notify: &Callback<Msg>) {
         let notify = notify.clone();
-        self.bite = Some(Timeout::new(0, move || notify.emit(Msg::Bite)));
+        self.batch_timer = Some(Timeout::new(0, move || notify.emit(Msg::RunBatch)));
     }
 
     /// Renders the ranking, best first; `None` until one has been requested.
@@ -104,18 +105,20 @@ impl Ranks {
         let metric = ranking.metric();
         let spec = info.metrics.iter().find(|spec| spec.describes(metric));
         let unit = spec.map_or("", |spec| spec.unit);
-        let what = spec.map_or(metric, |spec| spec.help.trim_end_matches('.'));
+        let description = spec.map_or(metric, |spec| spec.help.trim_end_matches('.'));
         let over_seeds = self.over_seeds.as_ref();
         let ranked = match over_seeds.filter(|(_, tally)| !tally.outcomes.is_empty()) {
             Some((ranking, tally)) => ranking.ranked(&tally.outcomes),
             None => ranking.ranked().to_vec(),
         };
-        let title = match (self.through, over_seeds) {
-            (_, Some((_, tally))) => tally.said(&format!("{what}, lowest first, averaged")),
-            (true, None) => format!("{what}, lowest first."),
+        let title = match (self.is_finished, over_seeds) {
+            (_, Some((_, tally))) => {
+                tally.describe(&format!("{description}, lowest first, averaged"))
+            }
+            (true, None) => format!("{description}, lowest first."),
             (false, None) => "Running the other algorithms\u{2026}".to_owned(),
         };
-        let more = (self.through && over_seeds.is_none()).then(|| {
+        let more = (self.is_finished && over_seeds.is_none()).then(|| {
             button("code-rank-seeds", notify, || Msg::RankSeeds)
                 .set(
                     "title",
@@ -136,15 +139,18 @@ impl Ranks {
     /// Lists each algorithm with its score and, once all have run, its rank.
     fn list(&self, ranked: &[Ranked], unit: &str) -> El {
         let scores = ranked.iter().filter_map(|entry| entry.score);
-        let most = scores.map(Number::value).fold(1e-9, f64::max);
+        let max_score = scores.map(Number::value).fold(1e-9, f64::max);
         let row = |(place, entry): (usize, &Ranked)| {
             let score = entry.score.map(Number::value);
-            let shown = score.map_or_else(
+            let score_text = score.map_or_else(
                 || "\u{2013}".to_owned(),
                 |score| format!("{} {unit}", grouped(score.round() as u64)),
             );
-            let width = format!("width: {:.1}%", score.unwrap_or(most) / most * 100.0);
-            let place = if self.through {
+            let width = format!(
+                "width: {:.1}%",
+                score.unwrap_or(max_score) / max_score * 100.0
+            );
+            let place = if self.is_finished {
                 format!("{}.", place + 1)
             } else {
                 String::new()
@@ -153,7 +159,7 @@ impl Ranks {
                 .class_if("rank", entry.value == "custom", "mine")
                 .child(el("span").text(place))
                 .child(el("span").text(entry.label))
-                .child(el("span").class("score").text(shown))
+                .child(el("span").class("score").text(score_text))
                 .child(el("span").class("bar").set("style", width))
         };
         // Some screen readers do not treat a list without markers as a list unless it has the role.
@@ -167,7 +173,7 @@ impl Ranks {
 /// The button that asks for a ranking; none where a run has nothing to be ranked.
 pub fn offer(player: &Player, notify: &Callback<Msg>) -> Option<El> {
     let title = "Compare your program with the built-in algorithms on the same requests";
-    is_asked(player).then(|| {
+    can_rank(player).then(|| {
         button("code-rank", notify, || Msg::Rank)
             .set("title", title)
             .text("Rank")
@@ -175,7 +181,7 @@ pub fn offer(player: &Player, notify: &Callback<Msg>) -> Option<El> {
 }
 
 /// Whether the run has a program, and built-in algorithms to rank it against.
-fn is_asked(player: &Player) -> bool {
+fn can_rank(player: &Player) -> bool {
     player.read(|session| {
         let code = session.system().code.as_ref();
         let asks = code.is_some_and(|code| {

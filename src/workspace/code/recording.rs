@@ -35,14 +35,14 @@ pub fn record(workspace: &Workspace, code_state: &'static CodeState) {
         engine::prepare();
         return;
     };
-    let wanted = recording.clone();
+    let requested = recording.clone();
     let player = player.clone();
     let on_intent = workspace.on_intent.clone();
     let notify = Callback::from(move |outcome: Outcome| {
-        let still = player.read(Session::wanted_recording);
-        if still.as_ref() != Some(&wanted) {
+        let needed = player.read(Session::wanted_recording);
+        if needed.as_ref() != Some(&requested) {
             if outcome == Outcome::Stopped {
-                code_state.report(kept::Last::said(STOPPED));
+                code_state.report(kept::RunOutcome::with_message(STOPPED));
             }
             // The run has changed since, and has a recording of its own.
             return;
@@ -80,16 +80,16 @@ fn finish(player: &Player, code_state: &CodeState, on_intent: &Callback<Intent>,
             let steps: u64 = recorded.panes.iter().map(|pane| pane.steps).sum();
             let printed = recorded.panes.first().map(|pane| pane.printed.clone());
             let figures = recorded.panes.last().map(|pane| pane.figures.clone());
-            let last = kept::Last {
+            let last = kept::RunOutcome {
                 fault: None,
                 failed_code: None,
                 unstaged: None,
                 design: designs::of_run(player, code_state, figures.unwrap_or_default()),
-                said: match steps {
-                    0 => format!("Ran in {}.", span(took_ms)),
+                message: match steps {
+                    0 => format!("Ran in {}.", format_seconds(took_ms)),
                     _ => format!(
                         "Ran in {}, {}.",
-                        span(took_ms),
+                        format_seconds(took_ms),
                         counted(steps, "step", "steps")
                     ),
                 },
@@ -102,8 +102,8 @@ fn finish(player: &Player, code_state: &CodeState, on_intent: &Callback<Intent>,
                 return;
             }
             code_state.report(last);
-            if let Some(said) = player.read(unasked) {
-                code_state.report(kept::Last::said(&said));
+            if let Some(message) = player.read(never_called_message) {
+                code_state.report(kept::RunOutcome::with_message(&message));
             }
         }
         Outcome::Raised(fault, recorded) if player.read(Session::can_end_early) => {
@@ -113,30 +113,30 @@ fn finish(player: &Player, code_state: &CodeState, on_intent: &Callback<Intent>,
             }
             let last = failure(player, fault);
             code_state.report_staged_error(last.clone());
-            report_failure(on_intent, last.said);
+            report_failure(on_intent, last.message);
         }
         Outcome::Fault(fault) | Outcome::Raised(fault, _) => {
             // A syntax error leaves nothing to debug.
             let has_run = !fault.traceback.is_empty() || !fault.printed.is_empty();
-            let last = kept::Last {
+            let last = kept::RunOutcome {
                 unstaged: player.read(Session::wanted_recording).filter(|_| has_run),
                 ..failure(player, fault)
             };
             code_state.report(last.clone());
-            give_up(player, code_state, on_intent, last.said);
+            revert_failed_run(player, code_state, on_intent, last.message);
         }
         Outcome::Stopped => {
-            code_state.report(kept::Last::said(STOPPED));
-            give_up(player, code_state, on_intent, String::new());
+            code_state.report(kept::RunOutcome::with_message(STOPPED));
+            revert_failed_run(player, code_state, on_intent, String::new());
         }
-        Outcome::Lost(why) => {
-            code_state.report(kept::Last::said(&why));
+        Outcome::EngineFailed(why) => {
+            code_state.report(kept::RunOutcome::with_message(&why));
             let is_protocol = player.read(Session::is_about_protocol);
             if is_protocol {
                 // An injected fault could not be recorded. Undo it, and leave the editor alone.
                 take_back(player, code_state);
             } else {
-                give_up(player, code_state, on_intent, why.clone());
+                revert_failed_run(player, code_state, on_intent, why.clone());
             }
             if is_protocol || player.read(Session::needs_recording) {
                 on_intent.emit(Intent::Refuse(why));
@@ -145,24 +145,24 @@ fn finish(player: &Player, code_state: &CodeState, on_intent: &Callback<Intent>,
     }
 }
 
-fn failure(player: &Player, fault: ProgramError) -> kept::Last {
-    kept::Last {
-        said: format!("Line {}", worded(&fault)),
+fn failure(player: &Player, fault: ProgramError) -> kept::RunOutcome {
+    kept::RunOutcome {
+        message: format!("Line {}", describe_error(&fault)),
         printed: fault.printed.clone(),
         fault: Some(fault),
         failed_code: Some(player.read(|session| session.code().to_owned())),
-        ..kept::Last::default()
+        ..kept::RunOutcome::default()
     }
 }
 
-/// A fault with its place: "1, column 2: the message."
-pub fn worded(fault: &ProgramError) -> String {
+/// A program's error with its position, as in "1, column 2: the message."
+pub fn describe_error(fault: &ProgramError) -> String {
     let message = with_stop(&fault.message);
     format!("{}, column {}: {message}", fault.line, fault.column)
 }
 
 /// A message that the run never called its program, and how to make it do so.
-fn unasked(session: &Session) -> Option<String> {
+fn never_called_message(session: &Session) -> Option<String> {
     let choice = session.asking_choice();
     let hint = choice.map_or_else(String::new, |(param, (_, label))| {
         format!(" Choose \u{201c}{label}\u{201d} under {}.", param.label)
@@ -176,7 +176,12 @@ fn unasked(session: &Session) -> Option<String> {
 ///
 /// A link's failing program has no earlier state, so the lesson's own program runs instead, and the
 /// link's stays in the editor.
-fn give_up(player: &Player, code_state: &CodeState, on_intent: &Callback<Intent>, said: String) {
+fn revert_failed_run(
+    player: &Player,
+    code_state: &CodeState,
+    on_intent: &Callback<Intent>,
+    message: String,
+) {
     if !take_back(player, code_state) {
         let starter = player.read(|session| {
             if session.is_about_protocol() {
@@ -197,37 +202,37 @@ fn give_up(player: &Player, code_state: &CodeState, on_intent: &Callback<Intent>
             on_intent.emit(Intent::StandIn);
         }
     }
-    report_failure(on_intent, said);
+    report_failure(on_intent, message);
 }
 
-fn report_failure(on_intent: &Callback<Intent>, said: String) {
+fn report_failure(on_intent: &Callback<Intent>, message: String) {
     // An open editor shows the message itself.
     let tab = dom::document().get_element_by_id("code-said");
-    if tab.is_none() && !said.is_empty() {
-        on_intent.emit(Intent::Say(said));
+    if tab.is_none() && !message.is_empty() {
+        on_intent.emit(Intent::Say(message));
     }
     on_intent.emit(Intent::ProgramFailed);
 }
 
 /// Undoes the last change to the run; false if there was none.
 fn take_back(player: &Player, code_state: &CodeState) -> bool {
-    let back = player.change(|session| {
-        let back = session.take_back();
+    let was_undone = player.change(|session| {
+        let was_undone = session.take_back();
         // The text that failed stays in the editor.
         code_state.note_running(session.code());
-        if back {
+        if was_undone {
             engine::forget_failure();
         }
-        back
+        was_undone
     });
     // After the undo, the timeline may end before the time that playback was heading for.
     if player.playing_until() > Some(player.read(Session::end)) {
         player.pause();
     }
-    back
+    was_undone
 }
 
 /// Formats milliseconds as seconds, such as "0.12 s".
-fn span(ms: f64) -> String {
+fn format_seconds(ms: f64) -> String {
     format!("{}.{:02} s", ms as u64 / 1000, ms as u64 % 1000 / 10)
 }

@@ -9,11 +9,11 @@ use faultline_sweeps::SeedResult;
 use gloo_timers::callback::Timeout;
 use yew::Callback;
 
-use super::wire::{self, Heard, Wire};
-use super::worded;
+use super::describe_error;
+use super::wire::{self, WorkerConnection, WorkerEvent};
 
 /// A progress report from these runs.
-pub enum Came {
+pub enum SeedProgress {
     /// More runs have finished, in the order of their seeds.
     Outcomes(Vec<SeedResult>),
     /// The runs have stopped, for this reason.
@@ -32,7 +32,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    pub fn new(recording: RecordingRequest, notify: Callback<Came>) -> Self {
+    pub fn new(recording: RecordingRequest, notify: Callback<SeedProgress>) -> Self {
         let first = RecordingRequest {
             seed: 1,
             ..recording
@@ -44,15 +44,15 @@ impl Tally {
         }
     }
 
-    pub fn take(&mut self, came: Came) {
-        match came {
-            Came::Outcomes(more) => {
+    pub fn take(&mut self, progress: SeedProgress) {
+        match progress {
+            SeedProgress::Outcomes(more) => {
                 self.outcomes.extend(more);
                 if self.outcomes.len() as u64 == SEEDS {
                     self.runs = None;
                 }
             }
-            Came::Failed(why) => {
+            SeedProgress::Failed(why) => {
                 self.runs = None;
                 self.failed = Some(why);
             }
@@ -69,12 +69,12 @@ impl Tally {
 
     /// Why the runs ended early, as a sentence that another may follow.
     pub fn failure(&self) -> Option<String> {
-        self.failed.as_ref().map(|_| self.said("") + " ")
+        self.failed.as_ref().map(|_| self.describe("") + " ")
     }
 
     /// Describes the progress or the figures. The text stays constant during the runs, so as not to
     /// overwhelm a screen reader.
-    pub fn said(&self, figures: &str) -> String {
+    pub fn describe(&self, figures: &str) -> String {
         let done = self.outcomes.len();
         match (&self.runs, &self.failed) {
             (Some(_), _) => format!("Running {SEEDS} times\u{2026}"),
@@ -86,81 +86,86 @@ impl Tally {
 
 /// Runs in progress. Dropping this stops them.
 pub struct Seeds {
-    _line: Rc<RefCell<Line>>,
+    _job: Rc<RefCell<Job>>,
 }
 
-struct Line {
-    wire: Option<Wire>,
+struct Job {
+    wire: Option<WorkerConnection>,
     /// The run with the next seed.
     recording: RecordingRequest,
     to: u64,
-    notify: Callback<Came>,
+    notify: Callback<SeedProgress>,
 }
 
 impl Seeds {
     /// Starts the runs, from the recording's own seed up to the seed `to`.
-    pub fn new(recording: RecordingRequest, to: u64, notify: Callback<Came>) -> Self {
-        let line = Line {
+    pub fn new(recording: RecordingRequest, to: u64, notify: Callback<SeedProgress>) -> Self {
+        let job = Job {
             wire: None,
             recording,
             to,
             notify,
         };
-        let line = Rc::new(RefCell::new(line));
-        let weak = Rc::downgrade(&line);
-        let heard = weak.clone();
-        let wire = Wire::new(move |said| hear(&heard, said));
-        line.borrow_mut().wire = wire;
-        line.borrow_mut().ask(weak);
-        Self { _line: line }
+        let job = Rc::new(RefCell::new(job));
+        let weak = Rc::downgrade(&job);
+        let weak_job = weak.clone();
+        let wire = WorkerConnection::new(move |event| handle_event(&weak_job, event));
+        job.borrow_mut().wire = wire;
+        job.borrow_mut().request_runs(weak);
+        Self { _job: job }
     }
 }
 
-impl Line {
+impl Job {
     /// Requests the remaining runs.
-    fn ask(&mut self, line: Weak<RefCell<Line>>) {
-        let order = EngineRequest::Outcomes {
+    fn request_runs(&mut self, job: Weak<RefCell<Job>>) {
+        let request = EngineRequest::Outcomes {
             recording: self.recording.clone(),
             to: self.to,
         };
         match &mut self.wire {
-            Some(wire) => _ = wire.send(&order),
-            // Deferred, because `line` is borrowed now.
-            None => _ = Timeout::new(0, move || give_up(&line, wire::lost().to_owned())).forget(),
+            Some(wire) => _ = wire.send(&request),
+            // Deferred, because `job` is borrowed now.
+            None => {
+                _ = Timeout::new(0, move || fail(&job, wire::start_error().to_owned())).forget()
+            }
         }
     }
 }
 
-fn hear(line: &Weak<RefCell<Line>>, said: Heard) {
-    let (outcomes, fault) = match said {
-        Heard::Loading(_) | Heard::Done(_) => return,
-        Heard::EngineReply(_, EngineReply::Outcomes { outcomes, fault }) => (outcomes, fault),
-        Heard::EngineReply(..) => return give_up(line, wire::OTHER_VERSION.to_owned()),
-        Heard::Failed(failure) => return give_up(line, failure.sentence()),
+fn handle_event(job: &Weak<RefCell<Job>>, event: WorkerEvent) {
+    let (outcomes, fault) = match event {
+        WorkerEvent::Loading(_) | WorkerEvent::Progress(_) => return,
+        WorkerEvent::EngineReply(_, EngineReply::Outcomes { outcomes, fault }) => (outcomes, fault),
+        WorkerEvent::EngineReply(..) => return fail(job, wire::OTHER_VERSION.to_owned()),
+        WorkerEvent::Failed(failure) => return fail(job, failure.sentence()),
     };
-    let Some(here) = line.upgrade() else { return };
+    let Some(shared) = job.upgrade() else { return };
     let (notify, seed) = {
-        let mut here = here.borrow_mut();
-        here.recording.seed += outcomes.len() as u64;
-        if fault.is_none() && here.recording.seed <= here.to {
-            here.ask(line.clone());
+        let mut shared = shared.borrow_mut();
+        shared.recording.seed += outcomes.len() as u64;
+        if fault.is_none() && shared.recording.seed <= shared.to {
+            shared.request_runs(job.clone());
         } else {
-            here.wire = None;
+            shared.wire = None;
         }
-        (here.notify.clone(), here.recording.seed)
+        (shared.notify.clone(), shared.recording.seed)
     };
-    notify.emit(Came::Outcomes(outcomes));
+    notify.emit(SeedProgress::Outcomes(outcomes));
     if let Some(fault) = fault {
-        give_up(line, format!("with seed {seed}, line {}", worded(&fault)));
+        fail(
+            job,
+            format!("with seed {seed}, line {}", describe_error(&fault)),
+        );
     }
 }
 
-fn give_up(line: &Weak<RefCell<Line>>, why: String) {
-    let Some(here) = line.upgrade() else { return };
+fn fail(job: &Weak<RefCell<Job>>, why: String) {
+    let Some(shared) = job.upgrade() else { return };
     let notify = {
-        let mut here = here.borrow_mut();
-        here.wire = None;
-        here.notify.clone()
+        let mut shared = shared.borrow_mut();
+        shared.wire = None;
+        shared.notify.clone()
     };
-    notify.emit(Came::Failed(why));
+    notify.emit(SeedProgress::Failed(why));
 }

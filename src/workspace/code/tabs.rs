@@ -38,7 +38,7 @@ const ALL: [(Tab, &str, &str); 6] = [
 ];
 
 impl Code {
-    fn offered(&self, ctx: &Context<Self>) -> Vec<(Tab, &'static str, &'static str)> {
+    fn available_tabs(&self, ctx: &Context<Self>) -> Vec<(Tab, &'static str, &'static str)> {
         let layout = ctx.props().layout;
         let is_debugging = self.debugger.is_open;
         let is_offered = |tab: Tab| match (layout, tab) {
@@ -57,7 +57,7 @@ impl Code {
     /// The chosen tab if the layout has it, and otherwise the output. Without tabs, test results
     /// take its place.
     fn shown_tab(&self, ctx: &Context<Self>) -> Tab {
-        let is_offered = self.offered(ctx).iter().any(|tab| tab.0 == self.tab);
+        let is_offered = self.available_tabs(ctx).iter().any(|tab| tab.0 == self.tab);
         if is_offered || self.tab == TESTS {
             self.tab
         } else {
@@ -67,7 +67,7 @@ impl Code {
 
     pub(super) fn tabs(&self, ctx: &Context<Self>) -> Option<El> {
         let link = ctx.link();
-        let tabs = self.offered(ctx);
+        let tabs = self.available_tabs(ctx);
         let shown = self.shown_tab(ctx);
         let index = tabs.iter().position(|tab| tab.0 == shown)?;
         let mut badge = match self.last.printed.len() {
@@ -133,7 +133,7 @@ impl Code {
         let player = &workspace.player;
         let shown = self.shown_tab(ctx);
         let info = player.read(Session::system);
-        let has_tabs = !self.offered(ctx).is_empty();
+        let has_tabs = !self.available_tabs(ctx).is_empty();
         let panel = |(tab, _, id): (Tab, &str, &'static str)| {
             el("div")
                 .class("code-panel")
@@ -152,8 +152,8 @@ impl Code {
         let error = fault.filter(|_| has_tabs || self.has_failed());
         let is_silent = has_tabs && fault.is_none() && self.last.printed.is_empty();
         let hint = is_silent.then(|| {
-            let words = "Errors, and anything that you print(), appear here after a run.";
-            el("p").class("muted").text(words)
+            let text = "Errors, and anything that you print(), appear here after a run.";
+            el("p").class("muted").text(text)
         });
         let [luck, designs] = self.measures.figures(info, link);
         let has_locals =

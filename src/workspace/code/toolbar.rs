@@ -23,8 +23,8 @@ impl Code {
         let link = ctx.link();
         let lesson = &ctx.props().lesson;
         let button =
-            |id: &'static str, words: &'static str, title: &'static str, msg: fn() -> Msg| {
-                button_of("btn", words)
+            |id: &'static str, label: &'static str, title: &'static str, msg: fn() -> Msg| {
+                button_of("btn", label)
                     .id(id)
                     .set("title", title)
                     .on_click(link.callback(move |_| msg()))
@@ -64,8 +64,8 @@ impl Code {
             (false, _) => (GROW, "Maximise the editor"),
         };
         let title = "Run your program (Ctrl+Enter, or ⌘+Enter on a Mac)";
-        let words = self.exercise(ctx).map_or("Run", |_| "Run tests");
-        let run = button("code-run", words, title, || Msg::Run)
+        let label = self.exercise(ctx).map_or("Run", |_| "Run tests");
+        let run = button("code-run", label, title, || Msg::Run)
             .child(el("small").set("aria-hidden", "true").text("Ctrl+Enter"));
         let run_case = ctx.props().case.as_ref().map(|_| {
             let title = "Run your program in the case on the stage, without the other tests";
@@ -112,8 +112,8 @@ impl Code {
 
     fn examples(&self, ctx: &Context<Self>) -> Option<El> {
         let choices = self.file.choices(&self.text);
-        let option = |(place, (label, _)): (usize, (String, String))| {
-            el("option").set("value", place.to_string()).text(label)
+        let option = |(index, (label, _)): (usize, (String, String))| {
+            el("option").set("value", index.to_string()).text(label)
         };
         let first = el("option")
             .set("value", "")
@@ -121,9 +121,9 @@ impl Code {
             .text("Load\u{2026}");
         let chosen = ctx.link().batch_callback(|event: Event| {
             let select = event.target_dyn_into::<web_sys::HtmlSelectElement>()?;
-            let place = select.value().parse().ok();
+            let index = select.value().parse().ok();
             select.set_value("");
-            place.map(Msg::Load)
+            index.map(Msg::Load)
         });
         (!choices.is_empty()).then(|| {
             el("select")
@@ -143,11 +143,11 @@ impl Code {
                 .id("code-stop")
                 .on_click(link.callback(|_| Msg::Stop))
         });
-        let own = self.file.written();
-        let restore = (!own.is_empty() && own != self.text).then(|| {
+        let latest = self.file.latest_text();
+        let restore = (!latest.is_empty() && latest != self.text).then(|| {
             button_of("why", "Restore my code")
                 .id("code-own")
-                .on_click(link.callback(move |_| Msg::Design(own.clone())))
+                .on_click(link.callback(move |_| Msg::Design(latest.clone())))
         });
         let player = &ctx.props().workspace.player;
         let staged = self.is_resumed.then(|| {
@@ -160,12 +160,13 @@ impl Code {
         // An exercise with tests offers no more seeds, since a scenario that passes with every seed
         // would seem to overrule a failing test.
         let is_tested = self.exercise(ctx).is_some() && designs::is_judged(info);
-        let is_offered = !self.measures.has_luck() && self.last.fault.is_none() && !self.runs();
+        let is_offered =
+            !self.measures.has_seed_results() && self.last.fault.is_none() && !self.runs();
         let seeds = (is_offered && !is_tested && !info.compares.is_empty()).then(|| {
             button_of("why", "Try more seeds")
                 .id("code-luck-run")
                 .set("title", "Repeat the run with different random seeds")
-                .on_click(link.callback(|_| Msg::Measure(measures::Msg::Luck)))
+                .on_click(link.callback(|_| Msg::Measure(measures::Msg::MoreSeeds)))
         });
         let has_run = player.read(|session| !session.code().is_empty());
         let debug = (has_run && !self.debugger.is_open).then(|| {
@@ -199,34 +200,37 @@ impl Code {
             .class("code-said")
             .id("code-said")
             .set("role", "status");
-        let progress = |words: &'static str, done: f64| {
+        let progress = |label: &'static str, done: f64| {
             el("progress")
                 .set("max", "100")
                 .set("value", ((done * 100.0) as u32).to_string())
-                .set("aria-label", words)
+                .set("aria-label", label)
         };
-        let is_edited = self.lit.as_ref().is_some_and(|lit| lit.line.is_none());
-        match (&self.refused, &self.last.fault, self.doing.loading) {
+        let is_edited = self
+            .highlight
+            .as_ref()
+            .is_some_and(|highlight| highlight.line.is_none());
+        match (&self.refused, &self.last.fault, self.engine_status.loading) {
             (Some(why), ..) => line.child(el("span").class("fault").text(why.clone())),
             _ if self.reads_protocol => {
                 line.text("Your program imports this file. It is read-only during the exercise.")
             }
             (_, None, Some(Loading::AwaitsBuild)) => line.text(AWAITS_BUILD),
-            (_, None, Some(Loading::Arrived(done))) => {
+            (_, None, Some(Loading::Downloading(done))) => {
                 // A screen reader would announce every change of the number.
                 let percent = format!("{}%", (done * 100.0) as u32);
                 line.child(el("span").text("Loading Python\u{2026} "))
                     .child(el("span").set("aria-hidden", "true").text(percent))
                     .child(progress("Loading Python", done))
             }
-            _ if self.doing.runs => line
+            _ if self.engine_status.runs => line
                 .child(el("span").text("Running your program\u{2026}"))
-                .child(progress("Running your program", self.doing.done)),
+                .child(progress("Running your program", self.engine_status.done)),
             (_, Some(fault), _) => {
                 let at = fault.line;
                 let column = fault.column;
                 line.child(
-                    button_of("code-fault", self.last.said.clone())
+                    button_of("code-fault", self.last.message.clone())
                         .id("code-fault")
                         .set("title", "Go to the error")
                         .on_click(ctx.link().callback(move |_| Msg::GoTo(at, column))),
@@ -238,17 +242,17 @@ impl Code {
                 let tip = ctx.props().workspace.player.read(origin::tip);
                 let tip = tip
                     .filter(|_| ctx.props().layout == Layout::Workspace && !self.debugger.is_open);
-                let said = match (self.last.said.as_str(), tip) {
+                let message = match (self.last.message.as_str(), tip) {
                     ("", None) => "Python. Your edits are saved as you type.",
                     ("", _) => "Edits are saved as you type.",
-                    (said, _) => said,
+                    (message, _) => message,
                 };
                 let origin = if self.is_from_link {
                     "This program was shared in a link. "
                 } else {
                     ""
                 };
-                line.text(format!("{origin}{said} {}", tip.unwrap_or_default()))
+                line.text(format!("{origin}{message} {}", tip.unwrap_or_default()))
             }
         }
     }

@@ -3,11 +3,11 @@
 
 use yew::prelude::*;
 
-use super::engine::{self, Doing};
+use super::engine::{self, EngineStatus};
 use super::wire::{AWAITS_BUILD, Loading};
 use crate::app::el::el;
 
-/// The words and the progress bar.
+/// The status text and the progress bar.
 pub fn content() -> Html {
     html! { <Waiting is_beside_editor=false /> }
 }
@@ -22,14 +22,14 @@ struct Props {
     is_beside_editor: bool,
 }
 
-struct Waiting(Doing);
+struct Waiting(EngineStatus);
 
 impl Component for Waiting {
-    type Message = Doing;
+    type Message = EngineStatus;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let notify = ctx.link().callback(|doing| doing);
+        let notify = ctx.link().callback(|engine_status| engine_status);
         Self(if ctx.props().is_beside_editor {
             engine::observe_for_stage(notify)
         } else {
@@ -37,8 +37,8 @@ impl Component for Waiting {
         })
     }
 
-    fn update(&mut self, _: &Context<Self>, doing: Doing) -> bool {
-        std::mem::replace(&mut self.0, doing) != doing
+    fn update(&mut self, _: &Context<Self>, engine_status: EngineStatus) -> bool {
+        std::mem::replace(&mut self.0, engine_status) != engine_status
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -48,17 +48,17 @@ impl Component for Waiting {
                 _ => Html::default(),
             };
         }
-        let (words, done) = match self.0.loading {
+        let (label, done) = match self.0.loading {
             // The recording has failed, and the page says why.
             _ if !self.0.runs => return Html::default(),
             Some(Loading::AwaitsBuild) => return el("span").text(AWAITS_BUILD).into(),
-            Some(Loading::Arrived(done)) => ("Loading Python\u{2026}", done),
+            Some(Loading::Downloading(done)) => ("Loading Python\u{2026}", done),
             None => ("Running the program\u{2026}", self.0.done),
         };
         let bar = el("progress")
             .set("max", "100")
             .set("value", ((done * 100.0) as u32).to_string())
             .set("aria-hidden", "true");
-        html! { <>{ el("span").text(words) }{ bar }</> }
+        html! { <>{ el("span").text(label) }{ bar }</> }
     }
 }

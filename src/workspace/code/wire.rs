@@ -14,30 +14,31 @@ use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
 use super::address;
 use crate::app::dom;
-use crate::content::Unloaded;
+use crate::content::LoadFailed;
 
 /// The watchdog timeout between progress reports; it does not apply while the engine loads. The
 /// engine normally stops a slow program sooner and reports the line, but it cannot interrupt a
 /// single long operation.
-const SILENCE_MAX_MS: u32 = 20_000;
+const WATCHDOG_MS: u32 = 20_000;
 
 /// The message for an engine that cannot be started.
-pub fn lost() -> &'static str {
+pub fn start_error() -> &'static str {
     // A frame that its host page has sandboxed has the origin "null".
     if dom::window().origin() == "null" {
         FORBIDDEN
     } else {
-        LOST
+        DID_NOT_LOAD
     }
 }
 
-const LOST: &str = "The simulation engine did not load. Check your connection and try again.";
+const DID_NOT_LOAD: &str =
+    "The simulation engine did not load. Check your connection and try again.";
 const FORBIDDEN: &str = "The page that embeds this lesson does not allow programs to run. Open \
      the lesson in its own window.";
 /// The message for an engine that does not understand the page.
 pub const OTHER_VERSION: &str =
     "The simulation engine and this page are different versions. Reload the page.";
-const LATE: &str = "The program took too long and was stopped.";
+const TIMED_OUT: &str = "The program took too long and was stopped.";
 
 /// The message shown while a development server builds the engine.
 pub const AWAITS_BUILD: &str = "Waiting for the build. Python starts by itself.";
@@ -45,10 +46,10 @@ pub const AWAITS_BUILD: &str = "Waiting for the build. Python starts by itself."
 /// How far the engine is from being ready.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Loading {
-    /// A development server is still building it.
+    /// A development server is still building the engine.
     AwaitsBuild,
-    /// This much of it has arrived, from 0 to 1.
-    Arrived(f64),
+    /// The fraction of the engine that has been downloaded, from 0 to 1.
+    Downloading(f64),
 }
 
 /// A worker's reply to a request.
@@ -70,11 +71,11 @@ impl<T: DeserializeOwned + 'static> Reply for Result<T, String> {
 }
 
 /// A message from a worker.
-pub enum Heard<R = EngineReply> {
+pub enum WorkerEvent<R = EngineReply> {
     /// The engine's loading progress; `None` once loading is over.
     Loading(Option<Loading>),
     /// How much of a request is done, from 0 to 1.
-    Done(f64),
+    Progress(f64),
     /// The reply to the request with this id.
     EngineReply(u32, R),
     /// The worker must be replaced.
@@ -95,10 +96,10 @@ pub struct Failure {
 
 impl Failure {
     /// An engine that did not load.
-    pub fn unloaded(id: u32) -> Self {
+    pub fn load_failed(id: u32) -> Self {
         Self {
             by_program: false,
-            ..Self::of_program(id, 0, lost().to_owned())
+            ..Self::of_program(id, 0, start_error().to_owned())
         }
     }
 
@@ -121,7 +122,7 @@ impl Failure {
 }
 
 /// A worker, which is terminated when this is dropped.
-pub struct Wire {
+pub struct WorkerConnection {
     worker: Worker,
     last_id: u32,
     /// Set while the engine runs a request.
@@ -129,42 +130,42 @@ pub struct Wire {
     _listeners: [EventListener; 2],
 }
 
-impl Wire {
+impl WorkerConnection {
     /// Starts a worker; none where the browser refuses.
-    pub fn new(notify: impl Fn(Heard) + 'static) -> Option<Self> {
+    pub fn new(notify: impl Fn(WorkerEvent) + 'static) -> Option<Self> {
         Self::with_python(notify)
     }
 
     /// Starts a Python worker whose replies have the type `R`.
-    pub fn with_python<R: Reply>(notify: impl Fn(Heard<R>) + 'static) -> Option<Self> {
+    pub fn with_python<R: Reply>(notify: impl Fn(WorkerEvent<R>) + 'static) -> Option<Self> {
         Self::start::<R>(&address("worker.js"), Rc::new(notify))
     }
 
     /// Starts the page's own program in a worker, where it speaks the same protocol.
-    pub fn without_python<R: Reply>(notify: impl Fn(Heard<R>) + 'static) -> Option<Self> {
+    pub fn without_python<R: Reply>(notify: impl Fn(WorkerEvent<R>) + 'static) -> Option<Self> {
         let is_compressed = cfg!(feature = "split").into();
         Self::start::<R>(&crate::content::address("sweep/worker.js"), Rc::new(notify))
             .filter(|wire| wire.worker.post_message(&is_compressed).is_ok())
     }
 
-    fn start<R: Reply>(script: &str, notify: Rc<dyn Fn(Heard<R>)>) -> Option<Self> {
+    fn start<R: Reply>(script: &str, notify: Rc<dyn Fn(WorkerEvent<R>)>) -> Option<Self> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options(script, &options).ok()?;
         let watchdog = Rc::<Cell<Option<Timeout>>>::default();
         let timer = watchdog.clone();
-        let lost = notify.clone();
+        let on_error = notify.clone();
         let message = EventListener::new(&worker, "message", move |event| {
             let Some(event) = event.dyn_ref() else { return };
-            let (id, heard) = decode::<R>(event);
-            timer.set(matches!(heard, Heard::Done(_)).then(|| {
+            let (id, worker_event) = decode::<R>(event);
+            timer.set(matches!(worker_event, WorkerEvent::Progress(_)).then(|| {
                 let notify = notify.clone();
-                let late = Failure::of_program(id, 0, LATE.to_owned());
-                Timeout::new(SILENCE_MAX_MS, move || notify(Heard::Failed(late)))
+                let timeout = Failure::of_program(id, 0, TIMED_OUT.to_owned());
+                Timeout::new(WATCHDOG_MS, move || notify(WorkerEvent::Failed(timeout)))
             }));
-            notify(heard);
+            notify(worker_event);
         });
-        let error = EventListener::new(&worker, "error", move |_| lost(unloaded(0)));
+        let error = EventListener::new(&worker, "error", move |_| on_error(load_failed(0)));
         Some(Self {
             worker,
             last_id: 0,
@@ -179,7 +180,7 @@ impl Wire {
     }
 
     /// Gives the worker the time in its latest run at which the next change is likely.
-    pub fn point_at(&self, nanos: u64) {
+    pub fn set_cursor(&self, nanos: u64) {
         let _ = self.worker.post_message(&(nanos as f64).into());
     }
 
@@ -209,41 +210,41 @@ impl Wire {
     }
 }
 
-impl Drop for Wire {
+impl Drop for WorkerConnection {
     fn drop(&mut self) {
         self.worker.terminate();
     }
 }
 
-fn unloaded<R>(id: u32) -> Heard<R> {
-    Unloaded::announced();
-    Heard::Failed(Failure::unloaded(id))
+fn load_failed<R>(id: u32) -> WorkerEvent<R> {
+    LoadFailed::announced();
+    WorkerEvent::Failed(Failure::load_failed(id))
 }
 
 /// A worker's message, and the id of the request that it is about.
-fn decode<R: Reply>(event: &MessageEvent) -> (u32, Heard<R>) {
+fn decode<R: Reply>(event: &MessageEvent) -> (u32, WorkerEvent<R>) {
     let data = event.data();
     let field = |name: &str| Reflect::get(&data, &JsValue::from_str(name)).unwrap_or_default();
     let number = |name: &str| field(name).as_f64().unwrap_or_default() as u32;
     let id = number("id");
-    let heard = if field("awaitsBuild").is_truthy() {
-        Heard::Loading(Some(Loading::AwaitsBuild))
+    let worker_event = if field("awaitsBuild").is_truthy() {
+        WorkerEvent::Loading(Some(Loading::AwaitsBuild))
     } else if id == 0 {
-        Heard::Loading(field("loading").as_f64().map(Loading::Arrived))
+        WorkerEvent::Loading(field("loading").as_f64().map(Loading::Downloading))
     } else if let Some(done) = field("done").as_f64() {
-        Heard::Done(done)
+        WorkerEvent::Progress(done)
     } else if let Some(message) = field("crash").as_string() {
-        Heard::Failed(Failure::of_program(id, number("line"), message))
+        WorkerEvent::Failed(Failure::of_program(id, number("line"), message))
     } else if let Ok(bytes) = field("bytes").dyn_into::<Uint8Array>() {
         let reply = postcard::from_bytes(&bytes.to_vec());
-        Heard::EngineReply(id, reply.unwrap_or_else(|_| R::unknown()))
+        WorkerEvent::EngineReply(id, reply.unwrap_or_else(|_| R::unknown()))
     } else if let Some(message) = field("why").as_string() {
-        Heard::Failed(Failure {
+        WorkerEvent::Failed(Failure {
             message,
-            ..Failure::unloaded(id)
+            ..Failure::load_failed(id)
         })
     } else {
-        unloaded(id)
+        load_failed(id)
     };
-    (id, heard)
+    (id, worker_event)
 }

@@ -14,7 +14,7 @@ use crate::app::el::{El, el};
 /// A row's height in pixels until one is on the page to be measured.
 const USUAL_ROW_PX: f64 = 25.6;
 /// Extra rows rendered beyond each edge, so that a quick scroll shows no gap.
-const SPARE: usize = 8;
+const OVERSCAN_ROWS: usize = 8;
 
 /// The table's scroll position and visible rows.
 #[derive(Debug)]
@@ -29,7 +29,7 @@ pub struct Table {
     /// A row that is to be brought into sight.
     reveal: Option<usize>,
     /// The row that was at the top before rows changed their height, and is to be there again.
-    kept_top: Option<usize>,
+    top_to_restore: Option<usize>,
 }
 
 impl Default for Table {
@@ -41,13 +41,13 @@ impl Default for Table {
             rows: 12,
             at_end: true,
             reveal: None,
-            kept_top: None,
+            top_to_restore: None,
         }
     }
 }
 
 /// The table's contents.
-pub struct Shown<'a> {
+pub struct Contents<'a> {
     /// The rows in sight, with their numbers.
     pub rows: &'a [(usize, LogEntry)],
     /// How many rows there are.
@@ -61,7 +61,7 @@ pub struct Shown<'a> {
 }
 
 /// Whether a key means something in the table.
-pub fn means(event: &KeyboardEvent) -> bool {
+pub fn handles_key(event: &KeyboardEvent) -> bool {
     let plain = !event.ctrl_key() && !event.meta_key() && !event.alt_key();
     let keys = [
         "ArrowDown",
@@ -89,8 +89,8 @@ impl Table {
         } else {
             self.top.min(count.saturating_sub(self.rows))
         };
-        let first = first.saturating_sub(SPARE);
-        first..(first + self.rows + 2 * SPARE).min(count)
+        let first = first.saturating_sub(OVERSCAN_ROWS);
+        first..(first + self.rows + 2 * OVERSCAN_ROWS).min(count)
     }
 
     /// How many rows are a page.
@@ -109,7 +109,7 @@ impl Table {
     }
 
     /// Updates the visible range. Returns whether it has changed.
-    pub fn look(&mut self, body: &NodeRef) -> bool {
+    pub fn update_range(&mut self, body: &NodeRef) -> bool {
         let Some(body) = body.cast::<HtmlElement>() else {
             return false;
         };
@@ -137,23 +137,23 @@ impl Table {
             // The font size has changed, so rows are repositioned before any scrolling.
             self.row_px = row_px;
             self.moved = true;
-            self.kept_top = (!self.at_end).then_some(self.top);
+            self.top_to_restore = (!self.at_end).then_some(self.top);
             return true;
         }
         let height = f64::from(body.client_height());
         // The header covers the first visible row.
-        let room = height - self.row_px;
+        let visible_px = height - self.row_px;
         let scrolled = f64::from(body.scroll_top());
         let rows = (height / self.row_px) as usize + 1;
         let resized = rows != self.rows;
-        let wanted = match (self.reveal.take(), self.kept_top.take()) {
+        let target = match (self.reveal.take(), self.top_to_restore.take()) {
             (Some(row), _) => {
                 self.at_end = false;
                 let place = row as f64 * self.row_px;
                 if place < scrolled {
-                    place - room / 3.0
-                } else if place + self.row_px > scrolled + room {
-                    place - room * 2.0 / 3.0
+                    place - visible_px / 3.0
+                } else if place + self.row_px > scrolled + visible_px {
+                    place - visible_px * 2.0 / 3.0
                 } else {
                     return resized;
                 }
@@ -165,16 +165,16 @@ impl Table {
             (None, None) if self.at_end => f64::from(body.scroll_height()) - height,
             (None, None) => return resized,
         };
-        let wanted = wanted.max(0.0) as i32;
-        if body.scroll_top() != wanted {
-            body.set_scroll_top(wanted);
+        let target = target.max(0.0) as i32;
+        if body.scroll_top() != target {
+            body.set_scroll_top(target);
             return true;
         }
         resized
     }
 
     /// The table with its head.
-    pub fn view(&self, body: &NodeRef, shown: &Shown) -> El {
+    pub fn view(&self, body: &NodeRef, contents: &Contents) -> El {
         let heads = COLUMNS.iter().map(|(name, class)| {
             el("div")
                 .class(class)
@@ -186,30 +186,30 @@ impl Table {
             .set("role", "row")
             .set("aria-rowindex", "1")
             .children(heads);
-        let first = shown.rows.first().map_or(0, |(row, _)| *row);
+        let first = contents.rows.first().map_or(0, |(row, _)| *row);
         let place = format!("transform:translateY({:.0}px)", first as f64 * self.row_px);
         let rows = el("div")
             .class("log-rows")
             .set("role", "rowgroup")
             .set("style", place)
             .children(
-                shown
+                contents
                     .rows
                     .iter()
-                    .map(|(row, entry)| line(*row, entry, shown)),
+                    .map(|(row, entry)| line(*row, entry, contents)),
             );
-        let height = format!("height:{:.0}px", shown.count as f64 * self.row_px);
+        let height = format!("height:{:.0}px", contents.count as f64 * self.row_px);
         let all = el("div")
             .class("log-all")
             .set("role", "presentation")
             .set("style", height)
             .child(rows);
-        let current = shown.current.filter(|id| {
-            let mut rows = shown.rows.iter();
+        let current = contents.current.filter(|id| {
+            let mut rows = contents.rows.iter();
             rows.any(|(_, entry)| entry.id == *id)
         });
         let empty =
-            (shown.count == 0).then(|| el("p").class("loading").text("No matching events yet."));
+            (contents.count == 0).then(|| el("p").class("loading").text("No matching events yet."));
         el("div")
             .class("log-body")
             .id("log-body")
@@ -217,7 +217,7 @@ impl Table {
             .set("tabindex", "0")
             .set("role", "grid")
             .set("aria-label", "Log")
-            .set("aria-rowcount", (shown.count + 1).to_string())
+            .set("aria-rowcount", (contents.count + 1).to_string())
             .set_some("aria-activedescendant", current.map(row_id))
             .child(
                 el("div")
@@ -234,9 +234,9 @@ fn row_id(id: u64) -> String {
     format!("log-{id}")
 }
 
-fn line(row: usize, entry: &LogEntry, shown: &Shown) -> El {
-    let is_current = shown.current == Some(entry.id);
-    let linked = match shown.selected {
+fn line(row: usize, entry: &LogEntry, contents: &Contents) -> El {
+    let is_current = contents.current == Some(entry.id);
+    let linked = match contents.selected {
         Selection::Message(id) => entry.message.as_ref() == Some(id),
         Selection::Node(name) => entry.node.as_ref() == Some(name),
         Selection::Mark(mark) => mark.strip_prefix('e') == Some(&*entry.id.to_string()),
@@ -257,10 +257,10 @@ fn line(row: usize, entry: &LogEntry, shown: &Shown) -> El {
                 .set("title", "Go to the event that caused this");
             return cell.child(cause.text(format!("↑ {text}")));
         }
-        if !searched || shown.needle.is_empty() {
+        if !searched || contents.needle.is_empty() {
             return cell.text(text);
         }
-        let pieces = pieces(&text, shown.needle).into_iter();
+        let pieces = pieces(&text, contents.needle).into_iter();
         let pieces = pieces.map(|(text, found)| {
             let tag = if found { "mark" } else { "span" };
             el(tag).text(text.to_owned())

@@ -68,7 +68,7 @@ pub fn search(ctx: &Context<Content>, pane: usize, book: &Book, current: Option<
     });
     let (count, place) = book.matches(current);
     let none = count == 0;
-    let step = |id: &'static str, face: &'static str, name: &'static str, forward: bool| {
+    let step = |id: &'static str, symbol: &'static str, name: &'static str, forward: bool| {
         el("button")
             .class("btn quiet")
             .id(id)
@@ -77,7 +77,7 @@ pub fn search(ctx: &Context<Content>, pane: usize, book: &Book, current: Option<
             .set("title", name)
             .flag("disabled", none)
             .on_click(link.callback(move |_| Msg::Match(forward)))
-            .text(face)
+            .text(symbol)
     };
     let found = (!book.needle().is_empty()).then(|| {
         let text = match place {

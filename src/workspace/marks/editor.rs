@@ -35,7 +35,7 @@ fn Editor(props: &Props) -> Html {
     let at = use_node_ref();
     let text = use_node_ref();
     let typed = use_state(|| command.text.clone());
-    let fault = use_state(|| None::<AttrValue>);
+    let error = use_state(|| None::<AttrValue>);
     {
         let text = text.clone();
         use_effect_with((), move |()| {
@@ -51,7 +51,7 @@ fn Editor(props: &Props) -> Html {
         let on_close = props.on_close.clone();
         let at = at.clone();
         let text = text.clone();
-        let fault = fault.clone();
+        let error = error.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             match read(&workspace, id, &value(&at), &value(&text)) {
@@ -59,7 +59,7 @@ fn Editor(props: &Props) -> Html {
                     workspace.intend(intent);
                     on_close.emit(());
                 }
-                Err(why) => fault.set(Some(why.into())),
+                Err(why) => error.set(Some(why.into())),
             }
         })
     };
@@ -92,7 +92,7 @@ fn Editor(props: &Props) -> Html {
         .class("btn quiet icon")
         .on_click(props.on_close.reform(|_| ()));
     let time = field("mark-at", clock::typed(command.at.as_nanos())).node(&at);
-    let words = field("mark-text", command.text.clone())
+    let command_field = field("mark-text", command.text.clone())
         .node(&text)
         .on_input(on_type)
         .set("aria-describedby", "mark-usage");
@@ -102,17 +102,17 @@ fn Editor(props: &Props) -> Html {
         .text("Apply");
     let fields = el("div").class("row").children([
         labelled("Time (s)", time),
-        labelled("Command", words),
+        labelled("Command", command_field),
         el("div").class("row").children([apply, remove, close]),
     ]);
-    let refused = command.refused.as_ref().filter(|_| fault.is_none());
+    let refused = command.refused.as_ref().filter(|_| error.is_none());
     let refused = refused.map(|why| {
         el("p")
             .class("fault")
             .text(format!("This command had no effect: {why}."))
     });
-    let fault = (*fault).clone();
-    let fault = fault.map(|why| el("p").class("fault").set("role", "alert").text(why));
+    let error = (*error).clone();
+    let error = error.map(|why| el("p").class("fault").set("role", "alert").text(why));
     el("form")
         .class("mark-editor")
         .set("aria-label", format!("Edit {}", command.text))
@@ -120,7 +120,7 @@ fn Editor(props: &Props) -> Html {
         .on_key_down(on_key)
         .child(fields)
         .child_some(refused)
-        .child_some(fault)
+        .child_some(error)
         .child(usage(&props.workspace, &typed))
         .into()
 }
@@ -160,8 +160,8 @@ fn read(workspace: &Workspace, id: u64, at: &str, text: &str) -> Result<Intent, 
 
 /// The usage of the command being typed, or of all commands if none is recognised.
 fn usage(workspace: &Workspace, typed: &str) -> El {
-    let own = workspace.player.read(|session| session.system().commands);
-    let all = || own.iter().chain(COMMON_COMMANDS);
+    let system_commands = workspace.player.read(|session| session.system().commands);
+    let all = || system_commands.iter().chain(COMMON_COMMANDS);
     let word = |text: &str| text.split_whitespace().next().unwrap_or("").to_owned();
     let first = word(typed);
     let line = el("p").class("usage").id("mark-usage");

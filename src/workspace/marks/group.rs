@@ -6,10 +6,10 @@ use super::{Handles, fits, mark};
 use crate::app::el::{El, el};
 use crate::workspace::clock;
 
-pub fn view(handles: &Handles, commands: &[PlacedCommand], room: f64) -> El {
+pub fn view(handles: &Handles, commands: &[PlacedCommand], max_width: f64) -> El {
     let time = |placed: &PlacedCommand| clock::seconds(placed.at.as_nanos());
-    let words = format!("{} events", commands.len());
-    let name = format!("{words} from {}", time(&commands[0]));
+    let label = format!("{} events", commands.len());
+    let name = format!("{label} from {}", time(&commands[0]));
     let list_id = format!("marks-{}", commands[0].id);
     let opener = el("button")
         .class("mark-group")
@@ -17,8 +17,8 @@ pub fn view(handles: &Handles, commands: &[PlacedCommand], room: f64) -> El {
         .set("popovertarget", list_id.clone())
         .set("aria-label", name.clone())
         .set("title", name)
-        .text(if fits(&words, room) {
-            words
+        .text(if fits(&label, max_width) {
+            label
         } else {
             commands.len().to_string()
         });

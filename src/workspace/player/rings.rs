@@ -13,7 +13,7 @@ pub fn paint(subjects: &[Subject], is_moving: bool, list: &mut DisplayList) {
         TargetKind::Message if subjects.is_empty() => true,
         TargetKind::Message => subjects
             .iter()
-            .any(|subject| matches!(subject, Subject::Message(own) if own == id)),
+            .any(|subject| matches!(subject, Subject::Message(message) if message == id)),
         // A line that is drawn across the stage needs to know where all nodes are.
         kind => matches!(kind, TargetKind::Node | TargetKind::Bin),
     });

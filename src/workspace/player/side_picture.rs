@@ -7,9 +7,9 @@ use super::Player;
 use crate::app::dom;
 
 /// The largest share of playback time that painting may take, so a crowded picture is painted only
-/// in every third or fourth frame. The gap between paints never exceeds `REST_MAX_MS`.
+/// in every third or fourth frame. The gap between paints never exceeds `MAX_GAP_MS`.
 const TIME_SHARE: f64 = 0.06;
-const REST_MAX_MS: f64 = 200.0;
+const MAX_GAP_MS: f64 = 200.0;
 
 /// The picture is painted for as long as this is kept.
 pub struct SidePicture {
@@ -35,7 +35,7 @@ pub(super) struct Slot {
     /// again, all in milliseconds.
     painted_ms: Cell<f64>,
     took_ms: Cell<f64>,
-    rest_ms: Cell<f64>,
+    gap_ms: Cell<f64>,
 }
 
 impl SidePicture {
@@ -45,7 +45,7 @@ impl SidePicture {
         self.player.0.borrow_mut().request();
     }
 
-    /// It came on screen or left it.
+    /// Records whether the picture is on screen.
     pub fn set_visible(&self, visible: bool) {
         self.slot.visible.set(visible);
         self.player.0.borrow_mut().request();
@@ -60,18 +60,18 @@ impl Slot {
             visible: Cell::new(true),
             painted_ms: Cell::new(0.0),
             took_ms: Cell::new(0.0),
-            rest_ms: Cell::new(0.0),
+            gap_ms: Cell::new(0.0),
         }
     }
 
     /// Whether it needs painting regardless of the stage.
-    pub fn is_asked_for(&self) -> bool {
+    pub fn needs_paint(&self) -> bool {
         self.visible.get() && self.dirty.get()
     }
 
     /// Whether it is skipping frames because its last painting was slow.
-    pub fn is_resting(&self, now_ms: f64) -> bool {
-        now_ms - self.painted_ms.get() < self.rest_ms.get()
+    pub fn is_skipping_frames(&self, now_ms: f64) -> bool {
+        now_ms - self.painted_ms.get() < self.gap_ms.get()
     }
 
     /// Processes new events without painting.
@@ -91,7 +91,7 @@ impl Slot {
         };
         let took_ms = before_ms + dom::clock_ms() - begun_ms;
         self.took_ms.set(took_ms);
-        let rest_ms = (took_ms.max(late_ms) / TIME_SHARE).min(REST_MAX_MS);
-        self.rest_ms.set(rest_ms);
+        let gap_ms = (took_ms.max(late_ms) / TIME_SHARE).min(MAX_GAP_MS);
+        self.gap_ms.set(gap_ms);
     }
 }

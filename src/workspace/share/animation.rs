@@ -15,7 +15,7 @@ use yew::prelude::*;
 use super::{picture, progress_bar, saved};
 use crate::app::dom;
 use crate::app::part::{Lazy, Part};
-use crate::content::Unloaded;
+use crate::content::LoadFailed;
 use crate::lazy::lazy;
 use crate::workspace::download;
 use crate::workspace::intent::Workspace;
@@ -63,13 +63,13 @@ struct Animator(fn(Request) -> Html);
 static ANIMATOR: Animator = Animator(recorder);
 
 lazy! { animation:
-    fn load_animator() -> Result<&'static Animator, Unloaded> {
+    fn load_animator() -> Result<&'static Animator, LoadFailed> {
         Ok(&ANIMATOR)
     }
 }
 
 impl Lazy for Animator {
-    async fn load() -> Result<&'static Self, Unloaded> {
+    async fn load() -> Result<&'static Self, LoadFailed> {
         load_animator().await
     }
 }
@@ -84,15 +84,15 @@ fn Recorder(request: &Request) -> Html {
     let request = request.clone();
     let report = progress.setter();
     use_effect_with((), move |()| {
-        let is_wanted = Rc::new(Cell::new(true));
-        let goes_on = Rc::clone(&is_wanted);
+        let is_mounted = Rc::new(Cell::new(true));
+        let is_still_mounted = Rc::clone(&is_mounted);
         spawn_local(async move {
-            let outcome = save(&request, &report, &goes_on).await;
-            if goes_on.get() {
+            let outcome = save(&request, &report, &is_still_mounted).await;
+            if is_still_mounted.get() {
                 request.on_done.emit(outcome);
             }
         });
-        move || is_wanted.set(false)
+        move || is_mounted.set(false)
     });
     progress_bar(*progress).into()
 }
@@ -100,7 +100,7 @@ fn Recorder(request: &Request) -> Html {
 async fn save(
     request: &Request,
     report: &UseStateSetter<f64>,
-    is_wanted: &Cell<bool>,
+    is_mounted: &Cell<bool>,
 ) -> Result<String, String> {
     let Request {
         workspace,
@@ -111,7 +111,7 @@ async fn save(
     let animation = workspace
         .player
         .read(|session| Animation::new(session, subject.clone()))?;
-    let file = record(animation, workspace, report, is_wanted).await;
+    let file = record(animation, workspace, report, is_mounted).await;
     let file = file.ok_or("Your browser could not create the animation.")?;
     saved(download::save(name, &file), name.clone())
 }
@@ -122,7 +122,7 @@ async fn record(
     mut animation: Animation,
     workspace: &Workspace,
     report: &UseStateSetter<f64>,
-    is_wanted: &Cell<bool>,
+    is_mounted: &Cell<bool>,
 ) -> Option<Blob> {
     let (element, canvas) = picture::off_screen(SIZE, f64::from(WIDTH) / f64::from(SIZE.width))?;
     let context: ReadableContext = element.get_context("2d").ok()??.unchecked_into();
@@ -136,7 +136,7 @@ async fn record(
             report.set(animation.progress());
         }
         dom::yield_to_browser().await;
-        if !is_wanted.get() {
+        if !is_mounted.get() {
             return None;
         }
     }

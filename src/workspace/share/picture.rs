@@ -64,7 +64,7 @@ pub fn png(
     subject: &Subject,
     theme: &Theme,
     name: String,
-    said: Callback<Result<String, String>>,
+    on_done: Callback<Result<String, String>>,
 ) -> bool {
     let Some((element, canvas)) = off_screen(SIZE, DENSITY) else {
         return false;
@@ -74,7 +74,7 @@ pub fn png(
         let saved = blob
             .dyn_into::<Blob>()
             .is_ok_and(|blob| download::save(&name, &blob));
-        said.emit(super::saved(saved, name));
+        on_done.emit(super::saved(saved, name));
     });
     element.to_blob(done.unchecked_ref()).is_ok()
 }

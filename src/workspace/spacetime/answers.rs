@@ -26,12 +26,12 @@ pub struct Answers {
 impl Answers {
     /// Checks the responses at the cursor, if they have changed. This takes up to a few
     /// milliseconds, so it is meant for a paused run.
-    pub fn judge(&mut self, lab: &Lab) {
+    pub fn check(&mut self, lab: &Lab) {
         self.until = lab.now().as_nanos();
         let operations = lab.shared_operations();
         let mut pairs = operations.iter().zip(&self.operations);
         let same = operations.len() == self.operations.len()
-            && pairs.all(|(own, other)| Arc::ptr_eq(own, other));
+            && pairs.all(|(current, other)| Arc::ptr_eq(current, other));
         if !same || self.verdict.is_none() {
             self.verdict = lab.judge_all();
             self.names = lab.node_names();
@@ -49,15 +49,15 @@ impl Answers {
         Some((operation, &**name))
     }
 
-    /// The interval during which that client waited for the response.
-    pub fn when(&self) -> Option<(u64, u64)> {
+    /// The interval during which a client waited for the unexplained response.
+    pub fn unexplained_interval(&self) -> Option<(u64, u64)> {
         let (operation, _) = self.unexplained()?;
         Some((operation.start, operation.end?))
     }
 
     /// Marks the unexplained response in a diagram.
     pub fn mark(&self, diagram: &mut SpaceTime) {
-        diagram.unexplained = self.when().map(|(from_ns, to_ns)| {
+        diagram.unexplained = self.unexplained_interval().map(|(from_ns, to_ns)| {
             let name = self.unexplained().map(|(_, name)| name);
             let mut lanes = diagram.lanes.iter();
             let lane = lanes.position(|lane| Some(&*lane.name) == name);

@@ -11,7 +11,7 @@ use faultline_view::{Label, Selection, SpaceTime, SpaceTimeMark, SpaceTimeMessag
 use web_sys::HtmlCanvasElement;
 
 use super::answers::Answers;
-use super::hand::Hand;
+use super::hand::Gesture;
 use super::overview::Overview;
 use crate::workspace::canvas::Canvas;
 use crate::workspace::player::{FrameTask, Player};
@@ -21,14 +21,14 @@ const ENTRIES_PER_FRAME: usize = 4_000;
 /// Horizontal pixels per message drawn.
 const PIXELS_PER_MESSAGE: f32 = 3.0;
 /// Number of entries at the end of a run that are searched for its last message.
-const LOOKED_BACK: u64 = 2_000;
+const LOOKBACK_ENTRIES: u64 = 2_000;
 /// Width of the highlight over the hovered target.
 const HOVER_WIDTH: f32 = 6.0;
 const HOVER_OPACITY: f32 = 0.22;
 
-/// Something in the picture, as its target names it.
+/// Identifies a target: a part of the picture that can be pointed at.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Named {
+pub struct TargetId {
     /// The kind of target.
     pub kind: TargetKind,
     /// Its id.
@@ -50,7 +50,7 @@ pub enum Preview {
 pub struct Diagram {
     /// The run.
     pub player: Player,
-    /// The pane that it is of.
+    /// The index of the pane that the diagram shows.
     pub pane: usize,
     /// The selection in that pane.
     pub selected: Selection,
@@ -59,11 +59,11 @@ pub struct Diagram {
     /// The visible part of the run.
     pub camera: Camera,
     /// The target under the pointer.
-    pub hover: Option<Named>,
+    pub hover: Option<TargetId>,
     /// A preview of the edit in progress.
     pub preview: Option<Preview>,
     /// The pointer gesture in progress.
-    pub hand: Hand,
+    pub gesture: Gesture,
     /// The linearizability verdict on a store's responses.
     pub answers: Answers,
     /// A command of the session that was moved, whose mark is to be found again.
@@ -72,10 +72,10 @@ pub struct Diagram {
     /// The program that the model's run plays.
     code: String,
     /// The nodes' tones need to be read again.
-    looks: bool,
+    needs_tones: bool,
     data: SpaceTime,
     /// `data` was fetched in the previous frame, for this one to paint.
-    looked: bool,
+    is_data_fresh: bool,
     list: DisplayList,
     frame: SpaceTimeFrame,
     canvas: Option<Canvas>,
@@ -85,7 +85,7 @@ pub struct Diagram {
 
 /// A diagram's model and camera, without its canvas. The player keeps them while something else is
 /// open.
-struct Kept {
+struct SavedDiagram {
     pane: usize,
     model: SpaceTimeModel,
     code: String,
@@ -95,32 +95,34 @@ struct Kept {
 impl Diagram {
     /// The diagram as it was left, or a new one of a pane; without canvases yet.
     pub fn new(player: Player, pane: usize, theme: &'static Theme) -> Self {
-        let kept = player.kept().and_then(|kept| kept.downcast::<Kept>().ok());
-        let kept = kept.map_or_else(
-            || Kept {
+        let saved = player
+            .take_side_state()
+            .and_then(|saved| saved.downcast::<SavedDiagram>().ok());
+        let saved = saved.map_or_else(
+            || SavedDiagram {
                 pane,
                 model: SpaceTimeModel::new(),
                 code: String::new(),
                 camera: Camera::new(player.speed()),
             },
-            |kept| *kept,
+            |saved| *saved,
         );
         Self {
-            camera: kept.camera,
+            camera: saved.camera,
             player,
-            pane: kept.pane,
+            pane: saved.pane,
             selected: Selection::None,
             theme,
             hover: None,
             preview: None,
-            hand: Hand::default(),
+            gesture: Gesture::default(),
             answers: Answers::default(),
             moved: None,
-            model: kept.model,
-            code: kept.code,
-            looks: true,
+            model: saved.model,
+            code: saved.code,
+            needs_tones: true,
             data: SpaceTime::default(),
-            looked: false,
+            is_data_fresh: false,
             list: DisplayList::new(),
             frame: SpaceTimeFrame::default(),
             canvas: None,
@@ -129,32 +131,33 @@ impl Diagram {
         }
     }
 
-    /// Stores its state in the player.
+    /// Stores the diagram's model and camera in the player, until it is opened again.
     pub fn leave(&mut self) {
-        let kept = Kept {
+        let saved = SavedDiagram {
             pane: self.pane,
             model: std::mem::take(&mut self.model),
             code: std::mem::take(&mut self.code),
             camera: self.camera.clone(),
         };
-        self.player.keep(Box::new(kept));
+        self.player.store_side_state(Box::new(saved));
     }
 
-    /// Paints on these from now on.
+    /// Attaches the diagram's canvas and the overview's.
     pub fn attach(&mut self, canvas: Option<HtmlCanvasElement>, over: Option<HtmlCanvasElement>) {
         self.canvas = canvas.and_then(Canvas::new);
         self.overview.attach(over);
         self.resized = true;
     }
 
-    /// The canvases have another size.
+    /// Records that the canvases have changed size.
     pub fn resized(&mut self) {
         self.resized = true;
     }
 
-    /// Something may have changed that is not read in every frame.
+    /// Marks as stale the data that is not read in every frame: the nodes' tones and the overview's
+    /// traffic.
     pub fn refresh(&mut self) {
-        self.looks = true;
+        self.needs_tones = true;
         self.overview.refresh();
     }
 
@@ -164,7 +167,7 @@ impl Diagram {
             self.pane = pane;
             self.model = SpaceTimeModel::new();
             self.answers = Answers::default();
-            self.let_go();
+            self.cancel_gesture();
             self.refresh();
         }
     }
@@ -203,17 +206,17 @@ impl Diagram {
     }
 
     /// The target at a point, with its label.
-    pub fn at(&self, at: Point, slop: f32) -> Option<(Named, &str)> {
+    pub fn at(&self, at: Point, slop: f32) -> Option<(TargetId, &str)> {
         let target = self.list.hit(at, slop)?;
-        let named = Named {
+        let target_id = TargetId {
             kind: target.kind,
             id: self.list.str(target.id).to_owned(),
         };
-        Some((named, self.list.str(target.label)))
+        Some((target_id, self.list.str(target.label)))
     }
 
     /// A target's label, if it is visible.
-    pub fn words(&self, kind: TargetKind, id: &str) -> Option<&str> {
+    pub fn label_of(&self, kind: TargetKind, id: &str) -> Option<&str> {
         let target = self.list.find(kind, id)?;
         Some(self.list.str(target.label))
     }
@@ -227,21 +230,21 @@ impl Diagram {
     }
 
     /// Updates the diagram's data. Returns whether more remains to be processed.
-    pub fn look(&mut self) -> bool {
+    pub fn update_data(&mut self) -> bool {
         let size = self.size();
-        let more = self.take_in();
+        let more = self.process_entries();
         let player = self.player.clone();
         player.read(|session| {
             let pane = self.pane.min(session.pane_count() - 1);
             let lab = session.lab(pane);
-            if std::mem::take(&mut self.looks) {
+            if std::mem::take(&mut self.needs_tones) {
                 self.model.look_at(&player.view(pane));
             }
             let now = lab.now();
             let end = session.end();
             // If the run ends long after its last message, centre on that message, since there is
             // nothing to see at the cursor.
-            let count = if now == end { LOOKED_BACK } else { 0 };
+            let count = if now == end { LOOKBACK_ENTRIES } else { 0 };
             let latest = lab.entries(lab.last_entry().saturating_sub(count), usize::MAX);
             let last = latest
                 .filter(|entry| entry.kind.message_id().is_some())
@@ -259,7 +262,7 @@ impl Diagram {
             };
             self.data = self.model.diagram(now, &window);
             if !player.playing() {
-                self.answers.judge(lab);
+                self.answers.check(lab);
             }
             self.answers.mark(&mut self.data);
             more
@@ -267,14 +270,14 @@ impl Diagram {
     }
 
     /// Does one frame's work. Returns whether another frame is needed.
-    pub fn turn(&mut self, turn: FrameTask) -> bool {
-        match turn {
-            FrameTask::Follow => self.take_in(),
+    pub fn run_frame(&mut self, task: FrameTask) -> bool {
+        match task {
+            FrameTask::Follow => self.process_entries(),
             // With a large cluster, updating the data and painting are too slow for one frame, so
             // they alternate.
-            FrameTask::Paint if self.player.playing() && !self.looked => {
-                self.look();
-                self.looked = true;
+            FrameTask::Paint if self.player.playing() && !self.is_data_fresh => {
+                self.update_data();
+                self.is_data_fresh = true;
                 true
             }
             FrameTask::Paint => self.paint(),
@@ -282,7 +285,7 @@ impl Diagram {
     }
 
     /// Processes new trace entries. Returns whether more remain.
-    fn take_in(&mut self) -> bool {
+    fn process_entries(&mut self) -> bool {
         let player = self.player.clone();
         let pane = self.pane;
         player.read(|session| {
@@ -296,7 +299,7 @@ impl Diagram {
         })
     }
 
-    /// Paints it; whether another frame is wanted.
+    /// Paints the diagram, and returns whether another frame is needed.
     fn paint(&mut self) -> bool {
         if std::mem::take(&mut self.resized) {
             self.canvas.iter_mut().for_each(Canvas::fit);
@@ -306,15 +309,15 @@ impl Diagram {
         if size.width < 1.0 {
             return false;
         }
-        let looked = std::mem::take(&mut self.looked) && self.player.playing();
-        let more = !looked && self.look();
-        let mut shown = std::mem::take(&mut self.data);
+        let is_data_fresh = std::mem::take(&mut self.is_data_fresh) && self.player.playing();
+        let more = !is_data_fresh && self.update_data();
+        let mut previewed = std::mem::take(&mut self.data);
         if let Some(preview) = &self.preview {
-            apply(preview, &mut shown);
+            apply(preview, &mut previewed);
         }
-        self.frame = space_time(&shown, size, &mut self.list);
-        self.data = shown;
-        self.light();
+        self.frame = space_time(&previewed, size, &mut self.list);
+        self.data = previewed;
+        self.highlight_hover();
         if let Some(canvas) = &self.canvas {
             canvas.paint(&self.list, self.theme);
         }
@@ -341,7 +344,7 @@ impl Diagram {
     }
 
     /// Highlights the target under the pointer.
-    fn light(&mut self) {
+    fn highlight_hover(&mut self) {
         let hover = self.hover.as_ref();
         let Some(bounds) = hover.and_then(|on| Some(self.list.find(on.kind, &on.id)?.bounds))
         else {
@@ -366,12 +369,12 @@ impl Diagram {
 fn apply(preview: &Preview, data: &mut SpaceTime) {
     match preview {
         Preview::Message(message) => {
-            let own = data
+            let existing = data
                 .messages
                 .iter_mut()
                 .find(|known| known.id == message.id);
-            if let Some(own) = own {
-                own.clone_from(message);
+            if let Some(existing) = existing {
+                existing.clone_from(message);
             }
         }
         Preview::Copy(copy) => data.messages.push(copy.clone()),

@@ -12,7 +12,7 @@ use crate::workspace::intent::{Intent, mark_of};
 impl Diagram {
     /// Dragged times are rounded to multiples of this, which keeps commands short and is too fine
     /// to see.
-    pub fn hand_step(&self) -> u64 {
+    pub fn drag_step(&self) -> u64 {
         steps::of_hand(self.camera.length())
     }
 
@@ -23,22 +23,22 @@ impl Diagram {
 
     /// The intent that applies an edit to a message.
     pub fn change(&self, message: &SpaceTimeMessage, edit: MessageEdit) -> Intent {
-        let own = self.own_change(message);
+        let existing = self.editing_command(message);
         let planned = message.planned_ns.or(message.arrives_ns);
-        if let (MessageEdit::ArriveAt(at), Some(own)) = (edit, &own)
+        if let (MessageEdit::ArriveAt(at), Some(existing)) = (edit, &existing)
             && planned.is_some_and(|planned| at.as_nanos() <= planned)
         {
             // The message would arrive at its original time, so remove the command instead.
-            return Intent::Remove(own.id);
+            return Intent::Remove(existing.id);
         }
         let (at, text) = match message_command(message, edit) {
             Ok(command) => command,
             Err(error) => return Intent::Say(error.to_string()),
         };
         let at = at.as_nanos();
-        match own.filter(|_| edit != MessageEdit::Duplicate) {
-            Some(own) => Intent::Edit {
-                id: own.id,
+        match existing.filter(|_| edit != MessageEdit::Duplicate) {
+            Some(existing) => Intent::Edit {
+                id: existing.id,
                 at,
                 text,
             },
@@ -47,12 +47,12 @@ impl Diagram {
     }
 
     /// The command that dropped or delayed a message, if one did.
-    pub fn own_change(&self, message: &SpaceTimeMessage) -> Option<PlacedCommand> {
+    pub fn editing_command(&self, message: &SpaceTimeMessage) -> Option<PlacedCommand> {
         let command = self.command(message.command?)?;
         let mut words = command.text.split(' ');
         let drops_or_delays = matches!(words.next(), Some("drop" | "delay" | "hold"));
-        let is_own = words.next() == Some(&message.id);
-        (drops_or_delays && is_own).then_some(command)
+        let is_about_message = words.next() == Some(&message.id);
+        (drops_or_delays && is_about_message).then_some(command)
     }
 
     /// Puts a command of the timeline at another time.
@@ -101,7 +101,8 @@ impl Diagram {
         Some(self.change(message, MessageEdit::ArriveAt(at)))
     }
 
-    /// Loses the selected message halfway, or takes the selected command off the timeline.
+    /// Drops the selected message halfway through its flight, or removes the selected command from
+    /// the timeline.
     pub fn remove_selected(&self) -> Option<Intent> {
         match &self.selected {
             Selection::Message(id) => {

@@ -7,33 +7,33 @@ use faultline_systems::MessageEdit;
 use faultline_view::display::{Point, TargetKind};
 use faultline_view::{DropPlace, MessageFate, Selection, SpaceTimeMark, SpaceTimeMessage};
 
-use super::diagram::{Diagram, Named, Preview};
+use super::diagram::{Diagram, Preview, TargetId};
 use super::edit::moment;
 use crate::workspace::intent::{Intent, Selected};
 
 /// Pointer movement below this distance is not a drag.
-const STILL: f32 = 4.0;
+const DRAG_THRESHOLD: f32 = 4.0;
 /// An arrowhead dragged this far from its lane is detached from it.
-const TORN: f32 = 30.0;
+const DETACH_DISTANCE: f32 = 30.0;
 /// Hit tolerance for a mouse and for a finger.
 const SLOP: (f32, f32) = (5.0, 16.0);
 
 /// The state of the pointer gesture.
 #[derive(Default)]
-pub struct Hand {
-    held: Option<Held>,
+pub struct Gesture {
+    held: Option<Press>,
     fingers: Vec<(i32, Point)>,
     pinch: Option<Pinch>,
 }
 
-struct Held {
+struct Press {
     pointer: i32,
     start: Point,
     at: Point,
     moved: bool,
     /// The modifier key for copying was down.
     copies: bool,
-    on: Option<Named>,
+    on: Option<TargetId>,
     grab: Grab,
 }
 
@@ -42,19 +42,19 @@ enum Grab {
     Mark(Box<SpaceTimeMark>),
     Cursor,
     /// The background, with the window's start time when it was grabbed.
-    Ground(u64),
+    Background(u64),
 }
 
 /// A two-finger pinch on the background.
 struct Pinch {
     camera: Camera,
-    apart: f32,
-    about: u64,
+    spread: f32,
+    centre_time: u64,
 }
 
 /// The effect of releasing an arrowhead at its current position.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Aim {
+enum DragEffect {
     Arrive(u64),
     /// The arrowhead is too early: the message cannot arrive before this time.
     Early(u64),
@@ -70,24 +70,24 @@ pub fn slop(touch: bool) -> f32 {
 impl Diagram {
     /// A pointer goes down.
     pub fn press(&mut self, pointer: i32, at: Point, touch: bool, copies: bool) {
-        self.hand.fingers.retain(|finger| finger.0 != pointer);
-        self.hand.fingers.push((pointer, at));
-        if let [(_, first), (_, other)] = self.hand.fingers[..] {
-            self.let_go();
+        self.gesture.fingers.retain(|finger| finger.0 != pointer);
+        self.gesture.fingers.push((pointer, at));
+        if let [(_, first), (_, other)] = self.gesture.fingers[..] {
+            self.cancel_gesture();
             let middle = (first.x + other.x) / 2.0;
-            self.hand.pinch = Some(Pinch {
+            self.gesture.pinch = Some(Pinch {
                 camera: self.camera.clone(),
-                apart: apart(first, other),
-                about: self.frame().time_at(middle),
+                spread: spread(first, other),
+                centre_time: self.frame().time_at(middle),
             });
             return;
         }
-        let on = self.at(at, slop(touch)).map(|(named, _)| named);
+        let on = self.at(at, slop(touch)).map(|(target_id, _)| target_id);
         let grab = self.grab(on.as_ref(), at);
-        if !matches!(grab, Grab::Ground(_)) {
+        if !matches!(grab, Grab::Background(_)) {
             self.player.pause();
         }
-        self.hand.held = Some(Held {
+        self.gesture.held = Some(Press {
             pointer,
             start: at,
             at,
@@ -98,21 +98,21 @@ impl Diagram {
         });
     }
 
-    fn grab(&self, on: Option<&Named>, at: Point) -> Grab {
-        let ground = Grab::Ground(self.data().from_ns);
+    fn grab(&self, on: Option<&TargetId>, at: Point) -> Grab {
+        let background = Grab::Background(self.data().from_ns);
         let axis = at.y > self.frame().plot().bottom();
         match on {
             Some(on) if on.kind == TargetKind::MessageHead => match self.message(&on.id) {
                 Some(message) => Grab::Head(Box::new(message.clone())),
-                None => ground,
+                None => background,
             },
             Some(on) if on.kind == TargetKind::Command => match self.mark(&on.id) {
                 Some(mark) => Grab::Mark(Box::new(mark.clone())),
-                None => ground,
+                None => background,
             },
             Some(on) if on.kind == TargetKind::Cursor => Grab::Cursor,
             None if axis => Grab::Cursor,
-            _ => ground,
+            _ => background,
         }
     }
 
@@ -130,31 +130,31 @@ impl Diagram {
     /// Handles a pointer move, and returns any intent that applies immediately.
     pub fn drag(&mut self, pointer: i32, at: Point, copies: bool) -> Option<Intent> {
         if let Some(finger) = self
-            .hand
+            .gesture
             .fingers
             .iter_mut()
             .find(|finger| finger.0 == pointer)
         {
             finger.1 = at;
         }
-        if self.hand.pinch.is_some() {
+        if self.gesture.pinch.is_some() {
             self.pinch();
             return None;
         }
-        let held = self.hand.held.as_mut()?;
+        let held = self.gesture.held.as_mut()?;
         if held.pointer != pointer {
             return None;
         }
         held.at = at;
         held.copies = copies;
-        held.moved |= at.distance(held.start) > STILL;
+        held.moved |= at.distance(held.start) > DRAG_THRESHOLD;
         if !held.moved {
             return None;
         }
-        let held = self.hand.held.as_ref()?;
+        let held = self.gesture.held.as_ref()?;
         match &held.grab {
             Grab::Cursor => return Some(Intent::Seek(self.frame().time_at(at.x))),
-            Grab::Ground(from) => {
+            Grab::Background(from) => {
                 let by = held.start.x - at.x;
                 let moved = self.frame().duration_of(by.abs());
                 let from = if by < 0.0 {
@@ -164,43 +164,44 @@ impl Diagram {
                 };
                 self.camera.begin_at(from);
             }
-            Grab::Head(message) => self.preview = Some(self.would_be(message, held)),
+            Grab::Head(message) => self.preview = Some(self.preview_drag(message, held)),
             Grab::Mark(mark) => {
                 let id = mark.id.clone();
-                self.preview = Some(Preview::Mark(id, self.put_at(mark, held)));
+                self.preview = Some(Preview::Mark(id, self.dragged_time(mark, held)));
             }
         }
         None
     }
 
     fn pinch(&mut self) {
-        let ([(_, first), (_, other)], Some(pinch)) = (&self.hand.fingers[..], &self.hand.pinch)
+        let ([(_, first), (_, other)], Some(pinch)) =
+            (&self.gesture.fingers[..], &self.gesture.pinch)
         else {
             return;
         };
-        let factor = pinch.apart / apart(*first, *other);
+        let factor = pinch.spread / spread(*first, *other);
         let plot = self.frame().plot();
         let share = f64::from(((first.x + other.x) / 2.0 - plot.x) / plot.width.max(1.0));
-        let about = pinch.about;
+        let centre_time = pinch.centre_time;
         self.camera = pinch.camera.clone();
         let (cursor, end) = self.times();
         self.camera
-            .zoom(f64::from(factor), Some(about), cursor, end);
+            .zoom(f64::from(factor), Some(centre_time), cursor, end);
         // Zoom around the time at the midpoint of the fingers, so that it stays between them.
         let before = (self.camera.length() as f64 * share.clamp(0.0, 1.0)) as u64;
-        self.camera.begin_at(about.saturating_sub(before));
+        self.camera.begin_at(centre_time.saturating_sub(before));
     }
 
     /// Handles a pointer release, and returns the resulting intents.
     pub fn release(&mut self, pointer: i32) -> Vec<Intent> {
-        self.hand.fingers.retain(|finger| finger.0 != pointer);
-        if self.hand.pinch.is_some() {
-            if self.hand.fingers.is_empty() {
-                self.hand.pinch = None;
+        self.gesture.fingers.retain(|finger| finger.0 != pointer);
+        if self.gesture.pinch.is_some() {
+            if self.gesture.fingers.is_empty() {
+                self.gesture.pinch = None;
             }
             return Vec::new();
         }
-        let Some(held) = self.hand.held.take() else {
+        let Some(held) = self.gesture.held.take() else {
             return Vec::new();
         };
         self.preview = None;
@@ -208,24 +209,26 @@ impl Diagram {
             return self.click(&held).into_iter().collect();
         }
         match &held.grab {
-            Grab::Cursor | Grab::Ground(_) => Vec::new(),
+            Grab::Cursor | Grab::Background(_) => Vec::new(),
             Grab::Head(message) => {
-                let edit = match self.aim(message, &held) {
-                    Aim::Arrive(at) | Aim::Early(at) => MessageEdit::ArriveAt(Time::from_nanos(at)),
-                    Aim::Drop(at) => MessageEdit::DropAt(Time::from_nanos(at)),
-                    Aim::Copy(_) => MessageEdit::Duplicate,
+                let edit = match self.drag_effect(message, &held) {
+                    DragEffect::Arrive(at) | DragEffect::Early(at) => {
+                        MessageEdit::ArriveAt(Time::from_nanos(at))
+                    }
+                    DragEffect::Drop(at) => MessageEdit::DropAt(Time::from_nanos(at)),
+                    DragEffect::Copy(_) => MessageEdit::Duplicate,
                 };
                 let what = Selection::Message(message.id.clone());
                 vec![self.change(message, edit), self.select(what)]
             }
             Grab::Mark(mark) => {
-                let at = self.put_at(mark, &held);
+                let at = self.dragged_time(mark, &held);
                 self.move_mark(mark, at).into_iter().collect()
             }
         }
     }
 
-    fn click(&self, held: &Held) -> Option<Intent> {
+    fn click(&self, held: &Press) -> Option<Intent> {
         let Some(on) = &held.on else {
             return Some(Intent::Seek(self.frame().time_at(held.at.x)));
         };
@@ -246,90 +249,92 @@ impl Diagram {
     }
 
     /// Cancels the gesture without any effect.
-    pub fn let_go(&mut self) {
-        self.hand.held = None;
+    pub fn cancel_gesture(&mut self) {
+        self.gesture.held = None;
         self.preview = None;
     }
 
     /// The pointer is gone.
     pub fn cancel(&mut self, pointer: i32) {
-        self.hand.fingers.retain(|finger| finger.0 != pointer);
-        self.hand.pinch = None;
-        self.let_go();
+        self.gesture.fingers.retain(|finger| finger.0 != pointer);
+        self.gesture.pinch = None;
+        self.cancel_gesture();
     }
 
     /// Whether a target or the background is being dragged.
-    pub fn is_held(&self) -> bool {
-        self.hand.pinch.is_some() || self.hand.held.as_ref().is_some_and(|held| held.moved)
+    pub fn is_dragging(&self) -> bool {
+        self.gesture.pinch.is_some() || self.gesture.held.as_ref().is_some_and(|held| held.moved)
     }
 
     /// Describes the effect of releasing the pointer now.
     pub fn hint(&self) -> Option<String> {
-        let held = self.hand.held.as_ref().filter(|held| held.moved)?;
+        let held = self.gesture.held.as_ref().filter(|held| held.moved)?;
         match &held.grab {
-            Grab::Head(message) => Some(match self.aim(message, held) {
-                Aim::Arrive(at) => {
+            Grab::Head(message) => Some(match self.drag_effect(message, held) {
+                DragEffect::Arrive(at) => {
                     let planned = message.planned_ns.or(message.arrives_ns).unwrap_or(at);
                     format!("{} later", moment(at - planned))
                 }
-                Aim::Early(at) => format!("cannot arrive before {}", moment(at)),
-                Aim::Drop(at) => format!("dropped at {}", moment(at)),
-                Aim::Copy(_) => "duplicate".to_owned(),
+                DragEffect::Early(at) => format!("cannot arrive before {}", moment(at)),
+                DragEffect::Drop(at) => format!("dropped at {}", moment(at)),
+                DragEffect::Copy(_) => "duplicate".to_owned(),
             }),
             Grab::Mark(mark) => {
-                let at = moment(self.put_at(mark, held));
+                let at = moment(self.dragged_time(mark, held));
                 Some(format!("{} at {at}", mark.label))
             }
-            Grab::Cursor | Grab::Ground(_) => None,
+            Grab::Cursor | Grab::Background(_) => None,
         }
     }
 
-    fn aim(&self, message: &SpaceTimeMessage, held: &Held) -> Aim {
+    fn drag_effect(&self, message: &SpaceTimeMessage, held: &Press) -> DragEffect {
         let arrives = message.arrives_ns.unwrap_or(message.sent_ns);
         let planned = message.planned_ns.unwrap_or(arrives);
         let here = self.frame().time_at(held.at.x);
         if held.copies {
-            return Aim::Copy(here.max(planned));
+            return DragEffect::Copy(here.max(planned));
         }
         let lane = self.frame().y_of(message.to).unwrap_or(held.start.y);
-        if (held.at.y - lane).abs() > TORN && (held.at.y - held.start.y).abs() > TORN {
-            return Aim::Drop(here.clamp(message.sent_ns, planned.max(message.sent_ns)));
+        if (held.at.y - lane).abs() > DETACH_DISTANCE
+            && (held.at.y - held.start.y).abs() > DETACH_DISTANCE
+        {
+            return DragEffect::Drop(here.clamp(message.sent_ns, planned.max(message.sent_ns)));
         }
         let start = self.frame().time_at(held.start.x);
         let at = (arrives + here).saturating_sub(start);
-        let step = self.hand_step();
+        let step = self.drag_step();
         let later = at.saturating_sub(planned) / step * step;
         match later {
-            0 => Aim::Early(planned),
-            later => Aim::Arrive(planned + later),
+            0 => DragEffect::Early(planned),
+            later => DragEffect::Arrive(planned + later),
         }
     }
 
-    fn put_at(&self, mark: &SpaceTimeMark, held: &Held) -> u64 {
+    fn dragged_time(&self, mark: &SpaceTimeMark, held: &Press) -> u64 {
         let start = self.frame().time_at(held.start.x);
         let here = self.frame().time_at(held.at.x);
         let at = (mark.at_ns + here).saturating_sub(start);
-        let step = self.hand_step();
+        let step = self.drag_step();
         (at + step / 2) / step * step
     }
 
-    fn would_be(&self, message: &SpaceTimeMessage, held: &Held) -> Preview {
+    fn preview_drag(&self, message: &SpaceTimeMessage, held: &Press) -> Preview {
         let mut changed = message.clone();
         let planned = message.planned_ns.or(message.arrives_ns);
         let command = Some(message.command.unwrap_or_default());
-        match self.aim(message, held) {
-            Aim::Arrive(at) => {
+        match self.drag_effect(message, held) {
+            DragEffect::Arrive(at) => {
                 changed.arrives_ns = Some(at);
                 changed.planned_ns = planned;
                 changed.fate = MessageFate::Delivered { at_ns: at };
                 changed.command = command;
             }
-            Aim::Early(at) => {
+            DragEffect::Early(at) => {
                 changed.arrives_ns = Some(at);
                 changed.planned_ns = None;
                 changed.fate = MessageFate::Delivered { at_ns: at };
             }
-            Aim::Drop(at) => {
+            DragEffect::Drop(at) => {
                 changed.fate = MessageFate::Dropped {
                     at_ns: at,
                     why: "dropped in flight".into(),
@@ -337,7 +342,7 @@ impl Diagram {
                 };
                 changed.command = command;
             }
-            Aim::Copy(at) => {
+            DragEffect::Copy(at) => {
                 changed.id = format!("{} copy", message.id).into();
                 changed.copy = true;
                 changed.arrives_ns = Some(at);
@@ -352,6 +357,6 @@ impl Diagram {
 }
 
 /// How far two fingers are apart along time.
-fn apart(first: Point, other: Point) -> f32 {
+fn spread(first: Point, other: Point) -> f32 {
     (first.x - other.x).abs().max(12.0)
 }

@@ -8,16 +8,16 @@ use super::tools::Tool;
 use crate::workspace::intent::Intent;
 
 /// How far one page of scrolling moves the window, as a fraction of its length.
-const PAGE: f64 = 0.7;
+const PAGE_FRACTION: f64 = 0.7;
 
 /// A sort key: the time, then the name to break ties.
-type Place = (u64, Label);
+type SortKey = (u64, Label);
 
 /// A key, as the diagram reads it.
 pub struct Key<'a> {
-    /// As the browser names it.
+    /// The key's name, as the browser gives it.
     pub name: &'a str,
-    /// With Shift.
+    /// Whether Shift is held.
     pub shift: bool,
 }
 
@@ -27,39 +27,43 @@ impl Diagram {
         let tool = match (key.name, key.shift) {
             ("ArrowRight", true) => Tool::Shift(1),
             ("ArrowLeft", true) => Tool::Shift(-1),
-            ("ArrowRight", false) => return Some(self.walk(true)),
-            ("ArrowLeft", false) => return Some(self.walk(false)),
-            ("ArrowDown", _) => return Some(self.climb(true)),
-            ("ArrowUp", _) => return Some(self.climb(false)),
+            ("ArrowRight", false) => return Some(self.select_in_time(true)),
+            ("ArrowLeft", false) => return Some(self.select_in_time(false)),
+            ("ArrowDown", _) => return Some(self.select_lane(true)),
+            ("ArrowUp", _) => return Some(self.select_lane(false)),
             ("Delete" | "Backspace", _) => Tool::Remove,
             ("c" | "C", _) => Tool::Copy,
-            ("+" | "=", _) => Tool::Closer,
-            ("-" | "_", _) => Tool::Wider,
+            ("+" | "=", _) => Tool::ZoomIn,
+            ("-" | "_", _) => Tool::ZoomOut,
             ("w" | "W", _) => Tool::Whole,
             ("f" | "F", _) => Tool::Follow,
             ("PageUp", _) => {
-                self.camera.pan(-PAGE);
+                self.camera.pan(-PAGE_FRACTION);
                 return Some(Vec::new());
             }
             ("PageDown", _) => {
-                self.camera.pan(PAGE);
+                self.camera.pan(PAGE_FRACTION);
                 return Some(Vec::new());
             }
-            ("Enter", _) => return Some(self.go_there().into_iter().collect()),
-            ("Escape", _) => return self.put_away(),
+            ("Enter", _) => return Some(self.seek_to_selection().into_iter().collect()),
+            ("Escape", _) => return self.escape(),
             _ => return None,
         };
         Some(self.use_tool(tool).into_iter().collect())
     }
 
     /// Selects the next message or mark in time, or the one before.
-    fn walk(&mut self, forward: bool) -> Vec<Intent> {
-        let now = self.place_of_selected();
-        let found = self.beside(&now, forward).or_else(|| {
+    fn select_in_time(&mut self, forward: bool) -> Vec<Intent> {
+        let now = self.selected_sort_key();
+        let found = self.neighbour(&now, forward).or_else(|| {
             // Pan to the part that is not visible yet.
-            self.camera.pan(if forward { PAGE } else { -PAGE });
-            self.look();
-            self.beside(&now, forward)
+            self.camera.pan(if forward {
+                PAGE_FRACTION
+            } else {
+                -PAGE_FRACTION
+            });
+            self.update_data();
+            self.neighbour(&now, forward)
         });
         match found {
             Some(what) => self.select_aloud(what),
@@ -67,29 +71,29 @@ impl Diagram {
         }
     }
 
-    /// The place of what is selected, else of the cursor.
-    fn place_of_selected(&self) -> Place {
-        let mut things = self.things();
-        let own = things.find(|(_, what)| *what == self.selected);
+    /// The sort key of the selection, or else of the cursor.
+    fn selected_sort_key(&self) -> SortKey {
+        let mut selectable = self.selectable();
+        let selected_entry = selectable.find(|(_, what)| *what == self.selected);
         let cursor = || (self.data().cursor_ns, "".into());
-        own.map_or_else(cursor, |(place, _)| place)
+        selected_entry.map_or_else(cursor, |(sort_key, _)| sort_key)
     }
 
-    /// The nearest thing after a place, or before it.
-    fn beside(&self, from: &Place, forward: bool) -> Option<Selection> {
-        let things = self.things();
+    /// The nearest message or mark after a sort key, or before it.
+    fn neighbour(&self, from: &SortKey, forward: bool) -> Option<Selection> {
+        let selectable = self.selectable();
         let found = if forward {
-            let after = things.filter(|(place, _)| place > from);
+            let after = selectable.filter(|(sort_key, _)| sort_key > from);
             after.min_by(|a, b| a.0.cmp(&b.0))
         } else {
-            let before = things.filter(|(place, _)| place < from);
+            let before = selectable.filter(|(sort_key, _)| sort_key < from);
             before.max_by(|a, b| a.0.cmp(&b.0))
         };
         Some(found?.1)
     }
 
-    /// Messages and marks in sight, with their places.
-    fn things(&self) -> impl Iterator<Item = (Place, Selection)> {
+    /// The visible messages and marks, with their sort keys.
+    fn selectable(&self) -> impl Iterator<Item = (SortKey, Selection)> {
         let data = self.data();
         let within = data.from_ns..=data.to_ns;
         let messages = data.messages.iter().map(|message| {
@@ -101,11 +105,11 @@ impl Diagram {
             ((mark.at_ns, mark.id.clone()), what)
         });
         let all = marks.chain(messages);
-        all.filter(move |(place, _)| within.contains(&place.0))
+        all.filter(move |(sort_key, _)| within.contains(&sort_key.0))
     }
 
     /// Selects the next node down, or up.
-    fn climb(&self, down: bool) -> Vec<Intent> {
+    fn select_lane(&self, down: bool) -> Vec<Intent> {
         let lanes = &self.data().lanes;
         let now = match &self.selected {
             Selection::Node(name) => lanes.iter().position(|lane| lane.name == *name),
@@ -123,10 +127,10 @@ impl Diagram {
         }
     }
 
-    /// Selects something, and says what it is.
+    /// Selects something, and announces its label to screen readers.
     fn select_aloud(&self, what: Selection) -> Vec<Intent> {
-        let words = match &what {
-            Selection::Message(id) => self.words(TargetKind::Message, id),
+        let label = match &what {
+            Selection::Message(id) => self.label_of(TargetKind::Message, id),
             Selection::Mark(id) => {
                 let command = self.mark(id).is_some_and(|mark| mark.command.is_some());
                 let kind = if command {
@@ -134,17 +138,17 @@ impl Diagram {
                 } else {
                     TargetKind::Mark
                 };
-                self.words(kind, id)
+                self.label_of(kind, id)
             }
-            Selection::Node(name) => self.words(TargetKind::Lane, name),
+            Selection::Node(name) => self.label_of(TargetKind::Lane, name),
             Selection::None => None,
         };
-        let words = words.map(|words| Intent::Say(words.to_owned()));
-        [self.select(what)].into_iter().chain(words).collect()
+        let label = label.map(|label| Intent::Say(label.to_owned()));
+        [self.select(what)].into_iter().chain(label).collect()
     }
 
     /// Moves the cursor to the selection's time.
-    fn go_there(&self) -> Option<Intent> {
+    fn seek_to_selection(&self) -> Option<Intent> {
         let at = match &self.selected {
             Selection::Message(id) => self.message(id)?.sent_ns,
             Selection::Mark(id) => self.mark(id)?.at_ns,
@@ -154,9 +158,9 @@ impl Diagram {
     }
 
     /// Cancels the drag or, if there is none, clears the selection.
-    fn put_away(&mut self) -> Option<Vec<Intent>> {
-        if self.is_held() {
-            self.let_go();
+    fn escape(&mut self) -> Option<Vec<Intent>> {
+        if self.is_dragging() {
+            self.cancel_gesture();
             return Some(Vec::new());
         }
         let something = self.selected != Selection::None;

@@ -30,13 +30,13 @@ const TIP_GAP: f32 = 14.0;
 
 /// State shared by the pointer's event handlers.
 #[derive(Clone)]
-pub struct Handling {
+pub struct Handlers {
     /// The diagram.
     pub diagram: Rc<RefCell<Diagram>>,
     /// Schedules repaints.
-    pub beside: Rc<SidePicture>,
-    /// Keeps what was selected here.
-    pub own: Rc<RefCell<Option<Selected>>>,
+    pub side_picture: Rc<SidePicture>,
+    /// The last selection that was made in the diagram.
+    pub own_selection: Rc<RefCell<Option<Selected>>>,
     /// Receives the reader's intents.
     pub on_intent: Callback<Intent>,
     /// The buttons may have something new to show.
@@ -47,12 +47,12 @@ pub struct Handling {
 
 /// Listens to a diagram's canvas, and to that of the whole run.
 pub fn listen(
-    handling: &Handling,
+    handlers: &Handlers,
     canvas: &HtmlCanvasElement,
-    over: Option<&HtmlCanvasElement>,
+    overview_canvas: Option<&HtmlCanvasElement>,
 ) -> Vec<EventListener> {
     let mut all = Listeners {
-        handling,
+        handlers,
         list: Vec::new(),
     };
     all.add(canvas, "pointerdown", press);
@@ -63,18 +63,18 @@ pub fn listen(
     all.add(canvas, "wheel", wheel);
     all.add(canvas, "touchstart", touch);
     all.add(canvas, "keydown", key);
-    let blurred = handling.clone();
+    let blurred = handlers.clone();
     let on_blur = move |event: &Event| leave(&blurred, event);
     all.list.push(deferred::listen(canvas, "blur", on_blur));
-    if let Some(over) = over {
-        all.add(over, "pointerdown", survey);
-        all.add(over, "pointermove", survey);
+    if let Some(overview_canvas) = overview_canvas {
+        all.add(overview_canvas, "pointerdown", move_window);
+        all.add(overview_canvas, "pointermove", move_window);
     }
     all.list
 }
 
 struct Listeners<'a> {
-    handling: &'a Handling,
+    handlers: &'a Handlers,
     list: Vec<EventListener>,
 }
 
@@ -83,13 +83,13 @@ impl Listeners<'_> {
         &mut self,
         target: &EventTarget,
         name: &'static str,
-        handle: fn(&Handling, &E),
+        handle: fn(&Handlers, &E),
     ) {
-        let handling = self.handling.clone();
+        let handlers = self.handlers.clone();
         let options = EventListenerOptions::enable_prevent_default();
         let on_event = move |event: &Event| {
             if let Some(event) = event.dyn_ref::<E>() {
-                handle(&handling, event);
+                handle(&handlers, event);
             }
         };
         let listener = EventListener::new_with_options(target, name, options, on_event);
@@ -97,18 +97,18 @@ impl Listeners<'_> {
     }
 }
 
-impl Handling {
+impl Handlers {
     fn intend(&self, intents: impl IntoIterator<Item = Intent>) {
         for intent in intents {
             if let Intent::Select(selected) = &intent {
-                self.own.replace(Some(selected.clone()));
+                self.own_selection.replace(Some(selected.clone()));
             }
             self.on_intent.emit(intent);
         }
     }
 
     fn done(&self) {
-        self.beside.repaint();
+        self.side_picture.repaint();
         self.on_done.emit(());
     }
 
@@ -122,35 +122,35 @@ impl Handling {
     }
 
     /// Shows the tooltip beside a point, or hides it if there is no text.
-    fn set_tooltip(&self, at: Point, words: Option<&str>) {
+    fn set_tooltip(&self, at: Point, text: Option<&str>) {
         let Some(tip) = self.tip.cast::<HtmlElement>() else {
             return;
         };
-        tip.set_hidden(words.is_none());
-        let Some(words) = words else {
+        tip.set_hidden(text.is_none());
+        let Some(text) = text else {
             return;
         };
-        tip.set_text_content(Some(words));
+        tip.set_text_content(Some(text));
         let diagram = self.diagram.borrow();
         let zoom = diagram.zoom();
         let (width, height) = diagram.extent();
         let at = Point::new(at.x * zoom, at.y * zoom);
         let width = width * zoom;
         let height = height * zoom;
-        let (own_width, own_height) = (tip.offset_width() as f32, tip.offset_height() as f32);
-        let x = (at.x + TIP_GAP).min(width - own_width - 2.0).max(2.0);
+        let (tip_width, tip_height) = (tip.offset_width() as f32, tip.offset_height() as f32);
+        let x = (at.x + TIP_GAP).min(width - tip_width - 2.0).max(2.0);
         // Place the tooltip above the pointer if it fits, so that it does not cover the lane
         // beneath.
-        let above = at.y - TIP_GAP - own_height;
+        let above = at.y - TIP_GAP - tip_height;
         let y = if above < 0.0 { at.y + TIP_GAP } else { above };
-        let y = y.min(height - own_height).max(0.0);
+        let y = y.min(height - tip_height).max(0.0);
         let _ = tip
             .style()
             .set_property("transform", &format!("translate({x:.0}px,{y:.0}px)"));
     }
 }
 
-fn touches(event: &PointerEvent) -> bool {
+fn is_touch(event: &PointerEvent) -> bool {
     event.pointer_type() != "mouse"
 }
 
@@ -162,7 +162,7 @@ fn element(event: &Event) -> Option<HtmlCanvasElement> {
     event.target()?.dyn_into().ok()
 }
 
-fn press(handling: &Handling, event: &PointerEvent) {
+fn press(handlers: &Handlers, event: &PointerEvent) {
     if event.button() != 0 {
         return;
     }
@@ -170,66 +170,66 @@ fn press(handling: &Handling, event: &PointerEvent) {
         // Capture the pointer, so that a drag continues outside the picture.
         let _ = canvas.set_pointer_capture(event.pointer_id());
     }
-    let at = handling.place(event);
-    let mut diagram = handling.diagram.borrow_mut();
-    diagram.press(event.pointer_id(), at, touches(event), copies(event));
+    let at = handlers.place(event);
+    let mut diagram = handlers.diagram.borrow_mut();
+    diagram.press(event.pointer_id(), at, is_touch(event), copies(event));
     drop(diagram);
-    handling.beside.repaint();
+    handlers.side_picture.repaint();
 }
 
-fn moved(handling: &Handling, event: &PointerEvent) {
-    let at = handling.place(event);
-    let mut diagram = handling.diagram.borrow_mut();
+fn moved(handlers: &Handlers, event: &PointerEvent) {
+    let at = handlers.place(event);
+    let mut diagram = handlers.diagram.borrow_mut();
     let intent = diagram.drag(event.pointer_id(), at, copies(event));
-    let held = diagram.is_held();
-    let slop = slop(touches(event));
+    let held = diagram.is_dragging();
+    let slop = slop(is_touch(event));
     let on = diagram.at(at, slop).filter(|_| !held);
-    let words = match &on {
-        Some((_, words)) => Some((*words).to_owned()),
+    let text = match &on {
+        Some((_, text)) => Some((*text).to_owned()),
         None => diagram.hint(),
     };
-    let on = on.map(|(named, _)| named);
+    let on = on.map(|(target_id, _)| target_id);
     let changed = held || diagram.hover != on;
     diagram.hover = on;
     let grabs = held || diagram.grabs(at, false);
     drop(diagram);
-    handling.set_tooltip(at, words.as_deref());
+    handlers.set_tooltip(at, text.as_deref());
     if let Some(canvas) = element(event) {
         let shape = if grabs { "ew-resize" } else { "crosshair" };
         let _ = canvas.style().set_property("cursor", shape);
     }
-    handling.intend(intent);
+    handlers.intend(intent);
     if changed {
-        handling.beside.repaint();
+        handlers.side_picture.repaint();
     }
 }
 
-fn release(handling: &Handling, event: &PointerEvent) {
-    let intents = handling.diagram.borrow_mut().release(event.pointer_id());
-    handling.set_tooltip(handling.place(event), None);
-    handling.intend(intents);
-    handling.done();
+fn release(handlers: &Handlers, event: &PointerEvent) {
+    let intents = handlers.diagram.borrow_mut().release(event.pointer_id());
+    handlers.set_tooltip(handlers.place(event), None);
+    handlers.intend(intents);
+    handlers.done();
 }
 
-fn cancel(handling: &Handling, event: &PointerEvent) {
-    handling.diagram.borrow_mut().cancel(event.pointer_id());
-    handling.set_tooltip(handling.place(event), None);
-    handling.done();
+fn cancel(handlers: &Handlers, event: &PointerEvent) {
+    handlers.diagram.borrow_mut().cancel(event.pointer_id());
+    handlers.set_tooltip(handlers.place(event), None);
+    handlers.done();
 }
 
-fn leave(handling: &Handling, _: &Event) {
-    handling.diagram.borrow_mut().hover = None;
-    handling.set_tooltip(Point::new(0.0, 0.0), None);
-    handling.beside.repaint();
+fn leave(handlers: &Handlers, _: &Event) {
+    handlers.diagram.borrow_mut().hover = None;
+    handlers.set_tooltip(Point::new(0.0, 0.0), None);
+    handlers.side_picture.repaint();
 }
 
 /// Stops a touch that grabs a target from scrolling the page.
-fn touch(handling: &Handling, event: &TouchEvent) {
-    let (Some(touch), Some(canvas)) = (event.touches().get(0), element(event)) else {
+fn touch(handlers: &Handlers, event: &TouchEvent) {
+    let (Some(touch), Some(canvas)) = (event.is_touch().get(0), element(event)) else {
         return;
     };
     let bounds = canvas.get_bounding_client_rect();
-    let diagram = handling.diagram.borrow();
+    let diagram = handlers.diagram.borrow();
     let zoom = f64::from(diagram.zoom());
     let at = Point::new(
         ((f64::from(touch.client_x()) - bounds.left()) / zoom) as f32,
@@ -242,7 +242,7 @@ fn touch(handling: &Handling, event: &TouchEvent) {
 
 /// Handles the wheel. Ctrl+wheel, which a pinch also sends, zooms in time, and horizontal movement
 /// pans. Plain vertical movement scrolls the page as usual.
-fn wheel(handling: &Handling, event: &WheelEvent) {
+fn wheel(handlers: &Handlers, event: &WheelEvent) {
     let scale = match event.delta_mode() {
         WheelEvent::DOM_DELTA_PIXEL => 1.0,
         _ => LINE_PIXELS,
@@ -254,8 +254,8 @@ fn wheel(handling: &Handling, event: &WheelEvent) {
         return;
     }
     event.prevent_default();
-    let at = handling.place(event);
-    let mut diagram = handling.diagram.borrow_mut();
+    let at = handlers.place(event);
+    let mut diagram = handlers.diagram.borrow_mut();
     if is_across {
         let by = if across == 0.0 { along } else { across };
         diagram.camera.pan(by * PAN_PER_PIXEL);
@@ -266,10 +266,10 @@ fn wheel(handling: &Handling, event: &WheelEvent) {
         diagram.camera.zoom(factor, Some(about), cursor, end);
     }
     drop(diagram);
-    handling.done();
+    handlers.done();
 }
 
-fn key(handling: &Handling, event: &KeyboardEvent) {
+fn key(handlers: &Handlers, event: &KeyboardEvent) {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return;
     }
@@ -277,18 +277,18 @@ fn key(handling: &Handling, event: &KeyboardEvent) {
         name: &event.key(),
         shift: event.shift_key(),
     };
-    let intents = handling.diagram.borrow_mut().key(&key);
+    let intents = handlers.diagram.borrow_mut().key(&key);
     let Some(intents) = intents else {
         return;
     };
     // Suppress the page's own hot-key for this key.
     event.prevent_default();
-    handling.intend(intents);
-    handling.done();
+    handlers.intend(intents);
+    handlers.done();
 }
 
 /// A press on the strip of the whole run, or a drag along it, moves the window there.
-fn survey(handling: &Handling, event: &PointerEvent) {
+fn move_window(handlers: &Handlers, event: &PointerEvent) {
     let Some(strip) = element(event).filter(|_| event.buttons() & 1 == 1) else {
         return;
     };
@@ -297,11 +297,11 @@ fn survey(handling: &Handling, event: &PointerEvent) {
     }
     let width = f64::from(strip.client_width().max(1));
     let share = (f64::from(event.offset_x()) / width).clamp(0.0, 1.0);
-    let mut diagram = handling.diagram.borrow_mut();
+    let mut diagram = handlers.diagram.borrow_mut();
     let (_, end) = diagram.times();
     let half = diagram.camera.length() / 2;
     let middle = (share * end as f64) as u64;
     diagram.camera.begin_at(middle.saturating_sub(half));
     drop(diagram);
-    handling.done();
+    handlers.done();
 }

@@ -21,9 +21,9 @@ const LATER: &str = "st-later";
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Tool {
     /// Zoom in.
-    Closer,
+    ZoomIn,
     /// Zoom out.
-    Wider,
+    ZoomOut,
     /// Show the whole run.
     Whole,
     /// Follow the cursor.
@@ -49,18 +49,18 @@ impl Diagram {
     pub fn use_tool(&mut self, tool: Tool) -> Option<Intent> {
         let (cursor, end) = self.times();
         match tool {
-            Tool::Closer => self.camera.zoom(1.0 / ZOOM, None, cursor, end),
-            Tool::Wider => self.camera.zoom(ZOOM, None, cursor, end),
+            Tool::ZoomIn => self.camera.zoom(1.0 / ZOOM, None, cursor, end),
+            Tool::ZoomOut => self.camera.zoom(ZOOM, None, cursor, end),
             Tool::Whole => self.camera.whole(end),
             Tool::Follow => self.camera.follow(),
             Tool::Answer => {
-                if let Some((from, to)) = self.answers.when() {
+                if let Some((from, to)) = self.answers.unexplained_interval() {
                     self.camera.close_to(from, to);
                 }
             }
             Tool::Pane(pane) => {
                 self.show_pane(pane);
-                self.look();
+                self.update_data();
                 return Some(self.select(Selection::None));
             }
             Tool::Delay(by) => return self.delay_selected(by),
@@ -83,14 +83,14 @@ fn tool(ctx: &Context<Content>, tool: Tool, name: &'static str, title: &'static 
 }
 
 /// The editing tools for the selected message or command.
-pub fn editing(diagram: &Diagram, asks: bool, ctx: &Context<Content>) -> El {
+pub fn editing(diagram: &Diagram, shows_delay_form: bool, ctx: &Context<Content>) -> El {
     let tools = el("div")
         .class("st-edit")
         .set("role", "group")
         .set("aria-label", "The selected message or command");
     match &diagram.selected {
         Selection::Message(id) => match diagram.message(id) {
-            Some(_) if asks => tools.child(later(diagram, ctx)),
+            Some(_) if shows_delay_form => tools.child(later(diagram, ctx)),
             Some(message) => {
                 let delay = el("button")
                     .class("btn quiet")
@@ -100,7 +100,7 @@ pub fn editing(diagram: &Diagram, asks: bool, ctx: &Context<Content>) -> El {
                         "title",
                         "Delay this message (drag the arrowhead, or press Shift+→)",
                     )
-                    .on_click(ctx.link().callback(|_| Msg::Ask(true)))
+                    .on_click(ctx.link().callback(|_| Msg::DelayForm(true)))
                     .text("Delay…");
                 let drop = tool(
                     ctx,
@@ -208,7 +208,7 @@ fn later(diagram: &Diagram, ctx: &Context<Content>) -> El {
             el("button")
                 .class("btn quiet")
                 .set("type", "button")
-                .on_click(ctx.link().callback(|_| Msg::Ask(false)))
+                .on_click(ctx.link().callback(|_| Msg::DelayForm(false)))
                 .text("Cancel"),
         )
 }
@@ -218,8 +218,8 @@ pub fn zoom(diagram: &Diagram, ctx: &Context<Content>) -> El {
     let (_, end) = diagram.times();
     let whole = diagram.camera.is_whole(end);
     let follows = diagram.camera.follows();
-    let wider = tool(ctx, Tool::Wider, "−", "Zoom out (−)");
-    let closer = tool(ctx, Tool::Closer, "+", "Zoom in (+)");
+    let wider = tool(ctx, Tool::ZoomOut, "−", "Zoom out (−)");
+    let closer = tool(ctx, Tool::ZoomIn, "+", "Zoom in (+)");
     let all = tool(ctx, Tool::Whole, "Whole run", "Show the whole run (W)");
     let follow = tool(ctx, Tool::Follow, "Follow", "Follow the current time (F)");
     el("div")

@@ -9,7 +9,7 @@ use faultline_view::display::{DisplayList, Point, Rect, Target, TargetKind};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement};
 
-use super::{Go, Spot};
+use super::{FocusMove, TargetId};
 use crate::app::dom;
 
 /// Maximum number of buttons. With more targets, only those around the tab stop have one.
@@ -28,9 +28,9 @@ const SIDE_MIN: f32 = 24.0;
 pub struct Buttons {
     group: HtmlElement,
     all: Vec<Button>,
-    /// The one that Tab stops at.
+    /// The index of the button that is the tab stop.
     at: usize,
-    /// It has the focus.
+    /// Whether the tab stop has the focus.
     focused: bool,
     /// When all buttons were last moved to their targets; negative infinity while paused.
     followed_ms: f64,
@@ -42,7 +42,7 @@ pub struct Buttons {
 
 struct Button {
     element: HtmlElement,
-    spot: Spot,
+    spot: TargetId,
     label: String,
     rect: Rect,
     is_round: bool,
@@ -64,7 +64,7 @@ impl Buttons {
     }
 
     /// The target and label of the button that received an event.
-    pub fn at(&self, event: &Event) -> Option<(Spot, String)> {
+    pub fn at(&self, event: &Event) -> Option<(TargetId, String)> {
         let button = &self.all[self.index(event)?];
         Some((button.spot.clone(), button.label.clone()))
     }
@@ -82,12 +82,12 @@ impl Buttons {
         self.focused = focused;
         self.renamed_ms = None;
         if focused {
-            self.stop_at(index);
+            self.set_tab_stop(index);
         }
     }
 
-    /// Moves the stop of Tab to another button.
-    fn stop_at(&mut self, index: usize) {
+    /// Makes another button the tab stop.
+    fn set_tab_stop(&mut self, index: usize) {
         for (place, button) in [(self.at, "-1"), (index, "0")] {
             if let Some(stop) = self.all.get(place) {
                 let _ = stop.element.set_attribute("tabindex", button);
@@ -101,7 +101,7 @@ impl Buttons {
     pub fn follow(
         &mut self,
         list: &DisplayList,
-        selected: Option<&Spot>,
+        selected: Option<&TargetId>,
         now_ms: Option<f64>,
     ) -> Option<String> {
         let due = |now_ms: f64| now_ms - self.followed_ms >= FOLLOW_EVERY_MS;
@@ -126,25 +126,25 @@ impl Buttons {
     pub fn go(
         &mut self,
         list: &DisplayList,
-        selected: Option<&Spot>,
-        go: Go,
+        selected: Option<&TargetId>,
+        go: FocusMove,
     ) -> Option<HtmlElement> {
         let targets = reachable(list);
         let count = targets.len();
         if count == 0 {
             return None;
         }
-        let now = self.place_of(list, &targets).unwrap_or(0);
+        let now = self.tab_stop_index(list, &targets).unwrap_or(0);
         let next = match go {
-            Go::To(index) => index.min(count - 1),
-            Go::By(step) => (now as isize + step).rem_euclid(count as isize) as usize,
+            FocusMove::To(index) => index.min(count - 1),
+            FocusMove::By(step) => (now as isize + step).rem_euclid(count as isize) as usize,
         };
         let spot = spot(list, targets[next]);
         let known = self.all.iter().position(|button| button.spot == spot);
         // Use a different button from the focused one, or a screen reader would not announce the
         // move.
         let index = known.unwrap_or_else(|| (self.at + 1) % self.all.len().max(1));
-        self.stop_at(index);
+        self.set_tab_stop(index);
         if let Some(button) = self.all.get_mut(index) {
             button.spot = spot;
             button.rename(list.str(targets[next].label));
@@ -153,31 +153,33 @@ impl Buttons {
         self.all.get(self.at).map(|button| button.element.clone())
     }
 
-    /// Where the target of the button that Tab stops at is among the targets.
-    fn place_of(&self, list: &DisplayList, targets: &[&Target]) -> Option<usize> {
-        let wanted = &self.all.get(self.at)?.spot;
-        let is = |target: &&Target| target.kind == wanted.kind && list.str(target.id) == wanted.id;
+    /// The index in `targets` of the tab stop's target.
+    fn tab_stop_index(&self, list: &DisplayList, targets: &[&Target]) -> Option<usize> {
+        let current = &self.all.get(self.at)?.spot;
+        let is =
+            |target: &&Target| target.kind == current.kind && list.str(target.id) == current.id;
         targets.iter().position(is)
     }
 
-    /// Makes the buttons those of the targets around the one that Tab stops at.
-    fn refresh(&mut self, list: &DisplayList, selected: Option<&Spot>) -> Option<String> {
+    /// Reassigns the buttons to the targets around the tab stop. Returns an announcement if the
+    /// focused target has gone.
+    fn refresh(&mut self, list: &DisplayList, selected: Option<&TargetId>) -> Option<String> {
         let targets = reachable(list);
-        let mut said = None;
-        let place = self.place_of(list, &targets).unwrap_or_else(|| {
+        let mut announcement = None;
+        let place = self.tab_stop_index(list, &targets).unwrap_or_else(|| {
             // If the focused message has arrived, move the focus to the node that it reached.
             let left = self.all.get(self.at).map(|button| button.rect.center());
-            let heir = left.map_or(0, |left| nearest_node(&targets, left));
+            let successor = left.map_or(0, |left| nearest_node(&targets, left));
             if self.focused
-                && let Some(target) = targets.get(heir)
+                && let Some(target) = targets.get(successor)
             {
                 let label = &self.all[self.at].label;
-                said = Some(format!(
+                announcement = Some(format!(
                     "{label} has gone. Focus moved to {}.",
                     list.str(target.label)
                 ));
             }
-            heir
+            successor
         });
         let start = place.saturating_sub(BUTTONS_MAX / 2);
         let start = start.min(targets.len().saturating_sub(BUTTONS_MAX));
@@ -194,7 +196,7 @@ impl Buttons {
             button.show(list, target, selected);
         }
         self.rename_some(list, targets);
-        said
+        announcement
     }
 
     /// Updates the names of the buttons whose turn it is.
@@ -261,7 +263,7 @@ impl Buttons {
         {
             button.element.remove();
         }
-        self.stop_at(place);
+        self.set_tab_stop(place);
     }
 }
 
@@ -289,7 +291,7 @@ impl Button {
         }
         Some(Self {
             element,
-            spot: Spot {
+            spot: TargetId {
                 kind: TargetKind::Node,
                 id: String::new(),
             },
@@ -318,8 +320,8 @@ impl Button {
         }
     }
 
-    /// Becomes the button of a target, apart from its name.
-    fn show(&mut self, list: &DisplayList, target: &Target, selected: Option<&Spot>) {
+    /// Updates everything but the button's name to match a target.
+    fn show(&mut self, list: &DisplayList, target: &Target, selected: Option<&TargetId>) {
         self.place(target);
         let spot = spot(list, target);
         if self.spot != spot {
@@ -344,11 +346,11 @@ impl Button {
         }
     }
 
-    /// Goes to where a target is.
+    /// Moves the button over a target.
     fn place(&mut self, target: &Target) {
         let rect = target.bounds.rect();
-        let short = |side: f32| ((SIDE_MIN - side) / 2.0).max(3.0);
-        let rect = rect.inset(-short(rect.width), -short(rect.height));
+        let padding = |side: f32| ((SIDE_MIN - side) / 2.0).max(3.0);
+        let rect = rect.inset(-padding(rect.width), -padding(rect.height));
         if self.rect == rect {
             return;
         }
@@ -393,14 +395,14 @@ fn reachable(list: &DisplayList) -> Vec<&Target> {
     targets
 }
 
-fn spot(list: &DisplayList, target: &Target) -> Spot {
-    Spot {
+fn spot(list: &DisplayList, target: &Target) -> TargetId {
+    TargetId {
         kind: target.kind,
         id: list.str(target.id).to_owned(),
     }
 }
 
-/// The place of the node nearest to a point, among targets; the first if there is no node.
+/// The index in `targets` of the node nearest to a point; 0 if there is no node.
 fn nearest_node(targets: &[&Target], at: Point) -> usize {
     let nodes = targets.iter().enumerate();
     let nodes = nodes.filter(|(_, target)| target.kind == TargetKind::Node);

@@ -11,23 +11,24 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, PointerEvent};
 
 use super::pointer::{place, slop};
-use super::{Shared, Spot, Stage, activate};
+use super::{Shared, Stage, TargetId, activate};
 use crate::workspace::intent::Intent;
 
 /// A stroke longer than this multiple of the distance between its ends is not a straight cut.
-const WINDING: f32 = 1.15;
+const MAX_WINDING_RATIO: f32 = 1.15;
 /// The shortest cut in presenter mode, in the picture's units: about half the stage's height.
-const PRESENTED_CUT: f32 = 120.0;
+const MIN_PRESENTED_CUT: f32 = 120.0;
 
 /// A drag in progress.
 pub enum Drag {
     /// Drawing a partition line; `travelled` is the total length of the stroke so far.
     Cut { line: Line, travelled: f32 },
-    /// It moves a slider, and is over this stop.
-    Slide(Spot),
-    /// It took hold of a ring's key at this point.
+    /// Moving a slider; holds the stop under the pointer.
+    Slide(TargetId),
+    /// Moving a hash ring's key, which was grabbed at this point.
     Key { from: Point },
-    /// It started on a node, so it does nothing. If it moves, it is no click either.
+    /// A drag that started on a node, which does nothing. Once it has moved, it is not a click
+    /// either.
     FromNode { from: Point },
 }
 
@@ -108,8 +109,8 @@ pub fn on_move(shared: &Shared, pane: usize, event: &PointerEvent) -> bool {
     if let Some(stop) = stop {
         activate(shared, pane, &stop, "", false);
     }
-    if let Some(wanted) = key_move {
-        on_intent.emit(Intent::MoveKey(pane, wanted));
+    if let Some(movement) = key_move {
+        on_intent.emit(Intent::MoveKey(pane, movement));
     }
     true
 }
@@ -161,7 +162,8 @@ impl Stage {
             return None;
         };
         let length = line.from.distance(line.to);
-        let is_ink = self.presenting && (length < PRESENTED_CUT || *travelled > length * WINDING);
+        let is_ink = self.presenting
+            && (length < MIN_PRESENTED_CUT || *travelled > length * MAX_WINDING_RATIO);
         (!line.is_short() && (self.cutting || !is_ink)).then_some(*line)
     }
 

@@ -7,7 +7,7 @@ use web_sys::{HtmlElement, MouseEvent, PointerEvent};
 
 /// How far from a target a mouse still hits it, pixels.
 const MOUSE_SLOP: f32 = 5.0;
-/// A finger is wider.
+/// How far from a target a finger still hits it, in pixels.
 const FINGER_SLOP: f32 = 16.0;
 
 /// Where an event is on a picture.

@@ -7,7 +7,7 @@ use faultline_view::theme::Theme;
 use yew::prelude::*;
 
 use crate::app::el::el;
-use crate::workspace::charts::drawn::{Drawn, Frame};
+use crate::workspace::charts::drawn::{ChartCanvas, Frame};
 
 #[derive(Clone, PartialEq)]
 pub struct Graph {
@@ -44,7 +44,7 @@ pub fn Graphs(props: &Props) -> Html {
         });
         el("div")
             .set("style", format!("padding-left:{}px", widest - **margin))
-            .child(html! { <Drawn {chart} {theme} {label} {on_drawn} /> })
+            .child(html! { <ChartCanvas {chart} {theme} {label} {on_drawn} /> })
             .child(legend)
     });
     el("div").class("graphs").children(rows).into()

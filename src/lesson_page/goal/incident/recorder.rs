@@ -8,11 +8,11 @@ use faultline_page::incident::Recorder;
 use faultline_run::{EngineReply, EngineRequest, Recorded, RecordingRequest};
 use yew::Callback;
 
-use crate::workspace::code::wire::{Heard, Wire};
+use crate::workspace::code::wire::{WorkerConnection, WorkerEvent};
 
 pub struct WorkerRecorder {
-    wire: Option<Wire>,
-    reply: Rc<Cell<Option<Heard>>>,
+    wire: Option<WorkerConnection>,
+    reply: Rc<Cell<Option<WorkerEvent>>>,
     wake: Callback<()>,
 }
 
@@ -26,12 +26,12 @@ impl WorkerRecorder {
         }
     }
 
-    fn connect(&self) -> Option<Wire> {
+    fn connect(&self) -> Option<WorkerConnection> {
         let reply = Rc::clone(&self.reply);
         let wake = self.wake.clone();
-        Wire::new(move |heard| {
-            if matches!(heard, Heard::EngineReply(..) | Heard::Failed(_)) {
-                reply.set(Some(heard));
+        WorkerConnection::new(move |event| {
+            if matches!(event, WorkerEvent::EngineReply(..) | WorkerEvent::Failed(_)) {
+                reply.set(Some(event));
                 wake.emit(());
             }
         })
@@ -50,7 +50,7 @@ impl Recorder for WorkerRecorder {
     fn poll(&mut self) -> Poll<Option<Recorded>> {
         match self.reply.take() {
             None => Poll::Pending,
-            Some(Heard::EngineReply(_, EngineReply::Recorded(Ok(recorded)))) => {
+            Some(WorkerEvent::EngineReply(_, EngineReply::Recorded(Ok(recorded)))) => {
                 Poll::Ready(Some(recorded))
             }
             Some(_) => {

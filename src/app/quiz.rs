@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_curriculum::MAX_OPTIONS;
 use faultline_curriculum::question::Question;
 use faultline_exports::html::unbroken;
-use faultline_page::quiz::{Tries, Verdict, reordered, reordered_with_care};
+use faultline_page::quiz::{Tries, Verdict, reordered, reordered_keeping_last};
 use yew::prelude::*;
 
 use super::el::{El, button_of, el};
@@ -70,7 +70,7 @@ impl Component for Quiz {
         let random_order = || (js_sys::Math::random() * 1e6) as usize;
         let arrange = |entry: &QuizQuestion| match ctx.props().setting {
             Setting::Review if entry.is_edited => {
-                reordered_with_care(&entry.question, random_order())
+                reordered_keeping_last(&entry.question, random_order())
             }
             Setting::Review => reordered(&entry.question, random_order()),
             Setting::Lesson => entry.question.clone(),

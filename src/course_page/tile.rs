@@ -47,7 +47,7 @@ pub fn tile(
     let subtitle = lesson_outline.map_or("", |lesson_outline| &lesson_outline.subtitle);
     let is_solved = |goal: &str| review.is_solved(&data.slug, goal);
     let goals = lesson_outline
-        .and_then(|lesson_outline| journey.goals_standing(data, &lesson_outline.goals, is_solved))
+        .and_then(|lesson_outline| journey.goals_summary(data, &lesson_outline.goals, is_solved))
         .map(|text| el("small").text(text));
     let optional = (path.is_none() && outline::of_course().is_optional(&data.slug))
         .then(|| el("span").class("optional").text("Optional"));

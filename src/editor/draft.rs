@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use faultline_edits::{Editor, Edits, Place};
-use faultline_page::versions::Rival;
+use faultline_page::versions::OtherVersion;
 use faultline_sharing::{Address, Story};
 use faultline_storage::copies::{Origin, Saved};
 use wasm_bindgen::JsValue;
@@ -42,7 +42,7 @@ pub struct Draft {
     /// A notice for the author.
     pub notice: Option<String>,
     /// Another version that its author may have meant to open.
-    pub rival: Option<Rival>,
+    pub rival: Option<OtherVersion>,
     /// The file or link that it was opened from.
     opened_by: Option<Origin>,
 }
@@ -147,7 +147,7 @@ impl Draft {
             draft.import();
             draft.mark_downloaded();
         }
-        draft.rival = Rival::of(
+        draft.rival = OtherVersion::of(
             &saved_copies(),
             draft.saved.as_ref(),
             &draft.baseline,

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use faultline_edits::Edits;
 use faultline_page::copy::LessonCopy;
-use faultline_page::preview::{Unmarked, Wanted};
+use faultline_page::preview::{PreviewRequest, Unmarked};
 use faultline_sharing::Address;
 use gloo_events::EventListener;
 use serde::{Deserialize, Serialize};
@@ -35,7 +35,7 @@ pub const CAPTURE: &str = "data-capture";
 #[derive(Clone, Deserialize, PartialEq, Serialize)]
 pub struct Report {
     /// The latest request that the frame has shown.
-    pub wanted: Wanted,
+    pub wanted: PreviewRequest,
     /// The step that the instructor has since moved to within the frame.
     pub moved_to: Option<String>,
     /// Whether the instructor has changed its run.
@@ -49,9 +49,9 @@ struct Preview {
     is_listening: bool,
     open: Option<(Rc<Source>, LessonCopy)>,
     /// The request being shown, and the id of the step that the page was at after applying it.
-    shown: Option<(Wanted, String)>,
+    shown: Option<(PreviewRequest, String)>,
     /// The request for which the page was last reopened.
-    opened_for: Option<Wanted>,
+    opened_for: Option<PreviewRequest>,
 }
 
 thread_local! {
@@ -99,7 +99,7 @@ fn capture() -> Option<()> {
 
 fn handle_request() -> Option<()> {
     let frame = element()?;
-    let request: Wanted = serde_json::from_str(&frame.get_attribute(REQUEST)?).ok()?;
+    let request: PreviewRequest = serde_json::from_str(&frame.get_attribute(REQUEST)?).ok()?;
     match PREVIEW.with_borrow(|preview| preview.shown.clone()) {
         Some((shown_request, step)) if shown_request == request => report(&frame, request, &step),
         _ => update_in_place(&request).or_else(|| reopen(request)),
@@ -107,7 +107,7 @@ fn handle_request() -> Option<()> {
 }
 
 /// Updates the open page without reopening it, if only the wording or the step has changed.
-fn update_in_place(request: &Wanted) -> Option<()> {
+fn update_in_place(request: &PreviewRequest) -> Option<()> {
     let (source, open) = PREVIEW.with_borrow(|preview| preview.open.clone())?;
     let address = Address::parse(&request.address).ok()?;
     let current = copy::current()?;
@@ -138,7 +138,7 @@ fn update_in_place(request: &Wanted) -> Option<()> {
     Some(())
 }
 
-fn reopen(request: Wanted) -> Option<()> {
+fn reopen(request: PreviewRequest) -> Option<()> {
     let address = format!("{}&step={}", request.address, request.step);
     let former = PREVIEW.with_borrow_mut(|preview| preview.opened_for.replace(request.clone()));
     let is_opening = dom::fragment() == address[1..] && remote::read(|_| ()).is_none();
@@ -150,7 +150,7 @@ fn reopen(request: Wanted) -> Option<()> {
     Some(())
 }
 
-fn report(frame: &Element, request: Wanted, shown_step: &str) -> Option<()> {
+fn report(frame: &Element, request: PreviewRequest, shown_step: &str) -> Option<()> {
     let report = remote::read(|state| {
         let step = state.session().step_id();
         Report {

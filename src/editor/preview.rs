@@ -1,7 +1,7 @@
 //! The preview: the real lesson page in a frame, or a card for the texts that have no stage.
 
 use faultline_edits::{Capture, Editor, Field, Place};
-use faultline_page::preview::{Aspect, Unmarked, Wanted};
+use faultline_page::preview::{Aspect, PreviewRequest, Unmarked};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Reflect;
@@ -48,9 +48,9 @@ pub struct Preview {
     pub device: Device,
     /// The state that the frame should show. `None` if the copy is too large for a link, which
     /// leaves the frame out of date.
-    request: Option<Wanted>,
+    request: Option<PreviewRequest>,
     /// The request that was last sent to the frame.
-    sent: Option<Wanted>,
+    sent: Option<PreviewRequest>,
     unmarked: Vec<Unmarked>,
     /// Whether the instructor has changed the run in it.
     pub is_changed: bool,
@@ -93,16 +93,20 @@ impl Preview {
             self.unmarked.clear();
             self.is_changed = false;
         }
-        self.request = editor.edits().to_address().ok().map(|address| Wanted {
-            address: address.to_string(),
-            step: step.clone(),
-            aspect: match (field, editor.selected()) {
-                (Some(Field::Why), _) => Aspect::Why,
-                (Some(Field::Feedback), Place::Step(_)) => Aspect::Feedback,
-                _ => Aspect::Step,
-            },
-            is_projected: self.device == Device::Projector,
-        });
+        self.request = editor
+            .edits()
+            .to_address()
+            .ok()
+            .map(|address| PreviewRequest {
+                address: address.to_string(),
+                step: step.clone(),
+                aspect: match (field, editor.selected()) {
+                    (Some(Field::Why), _) => Aspect::Why,
+                    (Some(Field::Feedback), Place::Step(_)) => Aspect::Feedback,
+                    _ => Aspect::Step,
+                },
+                is_projected: self.device == Device::Projector,
+            });
     }
 
     /// The open step's bold phrases that match nothing on the stage.

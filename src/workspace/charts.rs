@@ -254,7 +254,7 @@ impl Charts {
             // metrics.
             let shows = |spec| chart_data::changes(table, spec);
             if !self.first.is_some_and(shows) {
-                self.first = player.read(|session| chart_data::worth_a_chart(session, table));
+                self.first = player.read(|session| chart_data::default_metric(session, table));
             }
         }
         let data = |spec| player.read(|session| Data::new(session, table, spec, axis_end(session)));

@@ -9,7 +9,9 @@ use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::clock;
-use super::faults::{Fault, Seen, delay_ms, flies, has_python_nodes, to_message, to_node};
+use super::faults::{
+    Fault, Inspected, check_in_flight, delay_ms, has_python_nodes, to_message, to_node,
+};
 use super::intent::{Intent, Selected, Workspace};
 use super::network;
 use crate::app::el::{El, button, el, refused};
@@ -29,8 +31,8 @@ pub fn inspector(workspace: &Workspace) -> Html {
         Selection::None => Html::default(),
         Selection::Mark(id) => mark(workspace, id).into(),
         _ => match workspace.seen() {
-            Some(Seen::Node(report)) => node(workspace, &report).into(),
-            Some(Seen::Message(report)) => message(workspace, &report).into(),
+            Some(Inspected::Node(report)) => node(workspace, &report).into(),
+            Some(Inspected::Message(report)) => message(workspace, &report).into(),
             None => missing(workspace).into(),
         },
     }
@@ -285,7 +287,7 @@ fn offset(workspace: &Workspace, report: &NodeReport) -> Option<El> {
 
 fn delay(workspace: &Workspace, report: &MessageReport) -> El {
     let id = report.id.clone();
-    let refused = flies(report).err();
+    let refused = check_in_flight(report).err();
     let on_submit = workspace.on_intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(why) = refused {

@@ -1,7 +1,7 @@
 //! State shared by the workspace's components: the run, the selection, and a way to send the
 //! reader's intents.
 
-use faultline_page::faults::{self, Seen};
+use faultline_page::faults::{self, Inspected};
 pub use faultline_page::intent::{Intent, Selected, Tested};
 use faultline_page::program::origin::{self, Origin};
 use faultline_run::Panes;
@@ -59,7 +59,7 @@ impl Workspace {
     }
 
     /// The selected node or message, if it is there at the cursor.
-    pub fn seen(&self) -> Option<Seen> {
+    pub fn seen(&self) -> Option<Inspected> {
         self.player
             .read(|session| faults::seen(session, &self.selected))
     }

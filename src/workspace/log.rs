@@ -6,7 +6,7 @@ mod tools;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_page::log::book::{Book, Filter};
+use faultline_page::log::book::{Filter, LogRows};
 use faultline_page::log::row::Kinds;
 use faultline_session::Session;
 use faultline_systems::{Lab, LogEntry};
@@ -63,7 +63,7 @@ enum Msg {
 
 struct Content {
     pane: usize,
-    book: Rc<RefCell<Book>>,
+    book: Rc<RefCell<LogRows>>,
     side_picture: SidePicture,
     /// The selected entry.
     current: Option<u64>,
@@ -87,7 +87,7 @@ impl Component for Content {
             Selection::None => workspace.followed.min(panes - 1),
             _ => selected.pane.min(panes - 1),
         };
-        let book = Rc::new(RefCell::new(Book::default()));
+        let book = Rc::new(RefCell::new(LogRows::default()));
         let side_picture = read_in_frames(ctx, pane, &book);
         let mut content = Self {
             pane,
@@ -206,7 +206,7 @@ fn lab_of(session: &Session, pane: usize) -> &Lab {
 }
 
 /// Reads the trace during the player's frames, and shows the log when it is complete.
-fn read_in_frames(ctx: &Context<Content>, pane: usize, book: &Rc<RefCell<Book>>) -> SidePicture {
+fn read_in_frames(ctx: &Context<Content>, pane: usize, book: &Rc<RefCell<LogRows>>) -> SidePicture {
     let player = ctx.props().workspace.player.clone();
     let read = player.clone();
     let link = ctx.link().clone();
@@ -268,8 +268,8 @@ fn id_in_attribute(event: &Event, name: &str) -> Option<u64> {
 }
 
 impl Content {
-    /// Calls `read` with the pane's run and its `Book`, which holds the log's rows.
-    fn with_lab<R>(&self, ctx: &Context<Self>, read: impl FnOnce(&Lab, &mut Book) -> R) -> R {
+    /// Calls `read` with the pane's run and its `LogRows`, which holds the log's rows.
+    fn with_lab<R>(&self, ctx: &Context<Self>, read: impl FnOnce(&Lab, &mut LogRows) -> R) -> R {
         let pane = self.pane;
         let mut book = self.book.borrow_mut();
         let player = &ctx.props().workspace.player;
@@ -298,7 +298,7 @@ impl Content {
             let book = self.book.borrow();
             (book.filter().clone(), book.needle().to_owned())
         };
-        let mut book = Book::default();
+        let mut book = LogRows::default();
         book.ask(filter, &needle);
         self.book = Rc::new(RefCell::new(book));
         self.side_picture = read_in_frames(ctx, pane, &self.book);

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::faults::{self, Fault, Seen};
+use super::faults::{self, Fault, Inspected};
 use super::intent::{Intent, Selected, Workspace};
 use super::panel::Panel;
 use crate::app::dom;
@@ -24,8 +24,8 @@ pub const FIRST_ITEM: &str = "popover-first";
 pub fn view(workspace: &Workspace, anchor: Rect) -> Option<El> {
     let mut line = None;
     let (title, faults) = match workspace.seen()? {
-        Seen::Node(node) => (node_name(&node.name), for_node(workspace, &node)),
-        Seen::Message(message) => {
+        Inspected::Node(node) => (node_name(&node.name), for_node(workspace, &node)),
+        Inspected::Message(message) => {
             let title = format!("Message from {} to {}", message.from, message.to);
             line = message.line;
             (title, for_message(workspace, &message))
@@ -202,7 +202,7 @@ fn for_message(workspace: &Workspace, message: &MessageReport) -> Vec<Fault> {
     let hold = Fault::new(
         label,
         "",
-        faults::flies(message),
+        faults::check_in_flight(message),
         format!("{verb} {}", message.id),
     );
     vec![drop, faults::delay(message), duplicate, hold]

@@ -130,8 +130,8 @@ impl GoalView<'_> {
                 .map(|text| el("p").id("showing").set("aria-live", "polite").text(text)),
         };
         // A phone shows one instruction at a time, so this takes the place of the task.
-        let way_out = active.way_out(state).filter(|_| page.fills_phone());
-        let way_out = way_out.map(|text| el("p").id("way-out").text(text));
+        let dead_end_advice = active.dead_end_advice(state).filter(|_| page.fills_phone());
+        let dead_end_advice = dead_end_advice.map(|text| el("p").id("way-out").text(text));
         // Offer the longer text only after a win, because it may give the solution away.
         let has_why = is_won && !active.goal().is_challenge() && !step.why.is_empty();
         let link = (is_won && active.was_link_copied() == Some(false)).then(|| {
@@ -145,7 +145,7 @@ impl GoalView<'_> {
             .class("told")
             .child(task.child_some(saved_solution))
             .child_some(outcome.map(|text| text.child_some(has_why.then(|| page.why(step)))))
-            .child_some(way_out)
+            .child_some(dead_end_advice)
             .child_some(link)
             .child_some(page.refusal())
     }

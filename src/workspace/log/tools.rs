@@ -1,6 +1,6 @@
 //! The log's controls: search, filters, and actions on the selected row.
 
-use faultline_page::log::book::{Book, Filter};
+use faultline_page::log::book::{Filter, LogRows};
 use faultline_page::log::row::Kinds;
 use faultline_systems::LogEntry;
 use faultline_view::Label;
@@ -53,7 +53,7 @@ pub fn tools(ctx: &Context<Content>, pane: usize, current: Option<&LogEntry>) ->
 }
 
 /// The field to search by, how many rows were found, and the filters.
-pub fn search(ctx: &Context<Content>, pane: usize, book: &Book, current: Option<u64>) -> El {
+pub fn search(ctx: &Context<Content>, pane: usize, book: &LogRows, current: Option<u64>) -> El {
     let link = ctx.link();
     let on_input = link.callback(|event: InputEvent| {
         let field = event.target_unchecked_into::<HtmlInputElement>();

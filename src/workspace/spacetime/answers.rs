@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use faultline_linearizability::{Operation, Verdict};
-use faultline_page::spacetime::answers::told;
+use faultline_page::spacetime::answers::describe_operation;
 use faultline_systems::Lab;
 use faultline_view::{Label, OTHERS, SpaceTime, UnexplainedAnswer};
 use yew::prelude::*;
@@ -96,7 +96,7 @@ impl Answers {
                     .set("type", "button")
                     .set("title", "Show it in the diagram")
                     .on_click(ctx.link().callback(|_| Msg::Tool(Tool::Answer)))
-                    .text(told(operation, name));
+                    .text(describe_operation(operation, name));
                 line.child(
                     el("b")
                         .text("✗ Not linearizable. No order of operations explains this response:"),

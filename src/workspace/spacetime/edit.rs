@@ -13,7 +13,7 @@ impl Diagram {
     /// Dragged times are rounded to multiples of this, which keeps commands short and is too fine
     /// to see.
     pub fn drag_step(&self) -> u64 {
-        steps::of_hand(self.camera.length())
+        steps::of_drag(self.camera.length())
     }
 
     /// The time by which one key press moves the selection.

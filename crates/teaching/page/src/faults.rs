@@ -38,7 +38,7 @@ impl Fault {
 }
 
 /// A report on the selected node or message, from the pane in which it was selected.
-pub enum Seen {
+pub enum Inspected {
     /// A node.
     Node(NodeReport),
     /// A message.
@@ -46,11 +46,11 @@ pub enum Seen {
 }
 
 /// Inspects the selection; `None` if it is not a node or message, or does not exist at this time.
-pub fn seen(session: &Session, selected: &Selected) -> Option<Seen> {
+pub fn seen(session: &Session, selected: &Selected) -> Option<Inspected> {
     let lab = (selected.pane < session.pane_count()).then(|| session.lab(selected.pane))?;
     match &selected.what {
-        Selection::Node(name) => lab.inspect(name).map(Seen::Node),
-        Selection::Message(id) => lab.message(id).map(Seen::Message),
+        Selection::Node(name) => lab.inspect(name).map(Inspected::Node),
+        Selection::Message(id) => lab.message(id).map(Inspected::Message),
         Selection::Mark(_) | Selection::None => None,
     }
 }
@@ -130,8 +130,18 @@ pub(crate) fn shard_removal(lab: &Lab, name: &str) -> Option<String> {
 pub fn to_message(message: &MessageReport) -> [Fault; 2] {
     let id = &message.id;
     [
-        Fault::new("Drop", "Del", flies(message), format!("drop {id}")),
-        Fault::new("Duplicate", "C", flies(message), format!("duplicate {id}")),
+        Fault::new(
+            "Drop",
+            "Del",
+            check_in_flight(message),
+            format!("drop {id}"),
+        ),
+        Fault::new(
+            "Duplicate",
+            "C",
+            check_in_flight(message),
+            format!("duplicate {id}"),
+        ),
     ]
 }
 
@@ -145,11 +155,11 @@ pub fn is_held(session: &Session, pane: usize, message: &MessageReport) -> bool 
 /// A delay by [`delay_ms`].
 pub fn delay(message: &MessageReport) -> Fault {
     let text = format!("delay {} {}ms", message.id, delay_ms(message));
-    Fault::new("Delay", "H", flies(message), text)
+    Fault::new("Delay", "H", check_in_flight(message), text)
 }
 
 /// Checks that a message can still be changed, or returns the reason why it cannot.
-pub fn flies(message: &MessageReport) -> Result<(), &'static str> {
+pub fn check_in_flight(message: &MessageReport) -> Result<(), &'static str> {
     match message.end {
         None => Ok(()),
         Some(MessageEnd::Delivered { .. }) => Err(
@@ -184,7 +194,7 @@ pub(crate) fn command_for(
         return Ok("heal".to_owned());
     }
     let fault = match seen(session, selected) {
-        Some(Seen::Node(node)) => {
+        Some(Inspected::Node(node)) => {
             let [crash, restart, _, pause, resume] = to_node(&node);
             match press {
                 Press::Break => crash,
@@ -194,7 +204,7 @@ pub(crate) fn command_for(
                 _ => return Err("Only messages can be duplicated, not nodes.".to_owned()),
             }
         }
-        Some(Seen::Message(message)) => {
+        Some(Inspected::Message(message)) => {
             let [drop, copy] = to_message(&message);
             match press {
                 Press::Break => drop,

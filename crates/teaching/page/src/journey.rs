@@ -208,7 +208,7 @@ impl Journey<'_> {
     /// Summarises a learner's progress in a lesson's goals, given which they have solved.
     /// Challenges and the goals after the main part are optional, and count only once one is
     /// solved.
-    pub fn goals_standing(
+    pub fn goals_summary(
         &self,
         lesson: &Lesson,
         goals: &[GoalOutline],

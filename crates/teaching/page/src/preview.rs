@@ -23,7 +23,7 @@ const STAGE_SIZE: Size = Size {
 
 /// The editor's request to its preview.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-pub struct Wanted {
+pub struct PreviewRequest {
     /// The address of the copy, from the `#` on.
     pub address: String,
     /// The id of a step or a challenge.
@@ -57,7 +57,12 @@ pub struct Unmarked {
 
 impl LessonState {
     /// Shows what the editor wants, in a lesson that differs from the open one only in its words.
-    pub fn preview(&mut self, lesson: Rc<Lesson>, extras: Extras, request: &Wanted) -> Vec<Effect> {
+    pub fn preview(
+        &mut self,
+        lesson: Rc<Lesson>,
+        extras: Extras,
+        request: &PreviewRequest,
+    ) -> Vec<Effect> {
         self.content.reword(Rc::clone(&lesson), extras);
         self.playback
             .session_without_repaint()

@@ -77,7 +77,7 @@ pub fn reordered(question: &Question, turn: usize) -> Question {
 /// Reorders an instructor's question for review. Its last two options may say "All of the above"
 /// and "None of the above" in any language, so at most the first two move, unless the options form
 /// a scale.
-pub fn reordered_with_care(question: &Question, turn: usize) -> Question {
+pub fn reordered_keeping_last(question: &Question, turn: usize) -> Question {
     let mut order = review_order(&question.options, turn);
     let count = order.len();
     let is_reversed = order.iter().rev().copied().eq(0..count);

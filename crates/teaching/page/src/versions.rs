@@ -20,7 +20,7 @@ pub fn is_default(copies: &[(Saved, Edits)], saved: &Saved, lesson: &str) -> boo
 
 /// Another version of the copy that has just been opened.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Rival {
+pub struct OtherVersion {
     /// The other version.
     pub saved: Saved,
     /// Whether the site's links lead to the other version.
@@ -29,7 +29,7 @@ pub struct Rival {
     arrived_by: Option<Origin>,
 }
 
-impl Rival {
+impl OtherVersion {
     /// Finds another version to warn about, among `copies` in the order of [`Saved::all`].
     /// `opened_by` is the file or link that led to the open copy, whether or not the browser
     /// already had that copy.

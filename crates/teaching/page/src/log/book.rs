@@ -67,7 +67,7 @@ impl RunKey {
 
 /// The rows of a run's log.
 #[derive(Debug, Default)]
-pub struct Book {
+pub struct LogRows {
     run: Option<RunKey>,
     pages: BTreeMap<u64, Vec<LogEntry>>,
     filter: Filter,
@@ -84,7 +84,7 @@ pub struct Book {
     next: u64,
 }
 
-impl Book {
+impl LogRows {
     /// Processes one frame's share of new entries, and returns whether more remain.
     pub fn update(&mut self, lab: &Lab) -> bool {
         let run = RunKey::of(lab);
@@ -263,18 +263,18 @@ mod tests {
         lab
     }
 
-    fn update_fully(book: &mut Book, lab: &Lab) {
+    fn update_fully(book: &mut LogRows, lab: &Lab) {
         while book.update(lab) {}
     }
 
-    fn rows(book: &Book) -> Vec<u64> {
+    fn rows(book: &LogRows) -> Vec<u64> {
         (0..book.count()).filter_map(|row| book.id(row)).collect()
     }
 
     #[test]
     fn every_entry_is_a_row_and_is_read_by_pages() {
         let lab = lab(3_000);
-        let mut book = Book::default();
+        let mut book = LogRows::default();
         update_fully(&mut book, &lab);
         let trace = lab.trace(1, usize::MAX);
         assert_eq!(book.count(), trace.len());
@@ -291,7 +291,7 @@ mod tests {
     #[test]
     fn the_filter_and_the_search_agree_with_a_linear_scan() {
         let lab = lab(3_000);
-        let mut book = Book::default();
+        let mut book = LogRows::default();
         let filter = Filter {
             node: "B".into(),
             kinds: Kinds::Messages,
@@ -320,7 +320,7 @@ mod tests {
     #[test]
     fn going_back_hides_what_comes_later_and_a_command_changes_it() {
         let mut lab = lab(3_000);
-        let mut book = Book::default();
+        let mut book = LogRows::default();
         book.ask(
             Filter {
                 kinds: Kinds::Messages,
@@ -353,7 +353,7 @@ mod tests {
     #[test]
     fn the_latest_of_a_kind_is_found() {
         let lab = lab(3_000);
-        let mut book = Book::default();
+        let mut book = LogRows::default();
         update_fully(&mut book, &lab);
         let trace = lab.trace(1, usize::MAX);
         let sent = trace.iter().rev().find(|entry| entry.kind == "sent");

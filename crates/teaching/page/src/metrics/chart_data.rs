@@ -66,7 +66,7 @@ pub fn changes(table: &Table, spec: &MetricSpec) -> bool {
 
 /// The metric to chart first: the first one that changes, trying the system's recommended charts
 /// before its other metrics.
-pub fn worth_a_chart(session: &Session, table: &Table) -> Option<&'static MetricSpec> {
+pub fn default_metric(session: &Session, table: &Table) -> Option<&'static MetricSpec> {
     let all = numeric(session);
     let charts = session.system().charts;
     let named = |name: &&str| all.iter().find(|spec| spec.name == *name).copied();

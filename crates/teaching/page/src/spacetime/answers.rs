@@ -8,7 +8,7 @@ use crate::clock;
 const MAX_VALUE_CHARS: usize = 24;
 
 /// Describes an operation's response, such as "4.2 s: client read value_3".
-pub fn told(operation: &Operation, name: &str) -> String {
+pub fn describe_operation(operation: &Operation, name: &str) -> String {
     let at = clock::seconds(operation.end.unwrap_or(operation.start));
     let what = match &operation.action {
         Action::Read { result: None } => "read nothing".to_owned(),

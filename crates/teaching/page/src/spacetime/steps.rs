@@ -5,7 +5,7 @@ const DRAG_STEPS: u64 = 400;
 const KEY_STEPS: u64 = 40;
 
 /// The increment that dragged times snap to, in a window of this length.
-pub fn of_hand(window_ns: u64) -> u64 {
+pub fn of_drag(window_ns: u64) -> u64 {
     round_down(window_ns / DRAG_STEPS)
 }
 

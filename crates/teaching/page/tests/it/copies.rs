@@ -6,7 +6,7 @@ use faultline_curriculum::plain;
 use faultline_edits::{Editor, Edits, Field};
 use faultline_page::journey::Journey;
 use faultline_page::keys::Press;
-use faultline_page::preview::{Aspect, Unmarked, Wanted};
+use faultline_page::preview::{Aspect, PreviewRequest, Unmarked};
 use faultline_page::{Effect, Message};
 use faultline_reader::handout::edited_worksheet;
 
@@ -82,7 +82,7 @@ fn a_copy_that_skips_the_closing_steps_still_finishes_its_lesson() {
 
 fn preview(tab: &mut Tab, editor: &Editor, aspect: Aspect) {
     let copy = copy_of(editor.edits());
-    let request = Wanted {
+    let request = PreviewRequest {
         address: String::new(),
         step: editor.previewed_step().id.clone(),
         aspect,

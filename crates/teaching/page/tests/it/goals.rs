@@ -108,7 +108,7 @@ fn an_update_in_flight_counts_as_a_copy() {
     tab.choose("drop 1.1").rest();
     assert_eq!(marks(&tab), ["holding", "holding"]);
     assert_says(
-        tab.goal().way_out(&tab.state).unwrap(),
+        tab.goal().dead_end_advice(&tab.state).unwrap(),
         "Now press \u{201c}Let the nodes gossip\u{201d}",
     );
 }

@@ -198,7 +198,7 @@ fn optional_goals_are_counted_separately() {
         .map(|id| GoalOutline::new(id.to_owned(), String::new(), None));
     let standing = |steps, solved: &[&str]| {
         let progress = progress_through(&[("03-balancing", steps)]);
-        journey(&progress, "").goals_standing(balancing, &goals, |id| solved.contains(&id))
+        journey(&progress, "").goals_summary(balancing, &goals, |id| solved.contains(&id))
     };
     assert_eq!(standing(0, &[]), None);
     assert_eq!(standing(1, &[]).unwrap(), "0 of 1 goal solved");

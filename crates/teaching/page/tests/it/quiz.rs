@@ -2,7 +2,7 @@
 
 use faultline_course::author::questions_of;
 use faultline_curriculum::question::Question;
-use faultline_page::quiz::{Tries, Verdict, due, reordered, reordered_with_care};
+use faultline_page::quiz::{Tries, Verdict, due, reordered, reordered_keeping_last};
 use faultline_storage::results::Results;
 
 use crate::support::{COURSE, FILES};
@@ -94,7 +94,7 @@ fn a_review_reorders_an_instructors_options_but_the_last_may_sum_them_up() {
         let mut question = question();
         question.options = shown.split('|').map(str::to_owned).collect();
         question.answer = 0;
-        let again = reordered_with_care(&question, 1);
+        let again = reordered_keeping_last(&question, 1);
         assert_eq!(again.options.join("|"), expected);
         assert_eq!(again.options[again.answer], question.options[0]);
     }

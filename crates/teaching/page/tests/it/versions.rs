@@ -1,7 +1,7 @@
 //! The notice about a copy's other version.
 
 use faultline_edits::Edits;
-use faultline_page::versions::Rival;
+use faultline_page::versions::OtherVersion;
 use faultline_storage::copies::{Origin, Saved};
 
 const STORY: &str = "[story]\nsystem = \"gossip\"\n";
@@ -20,7 +20,7 @@ fn copy(title: &str, kind: &str, changed_ms: u64, unedited: Option<Origin>) -> (
     (saved, edits)
 }
 
-fn notice_text(rival: Option<Rival>) -> String {
+fn notice_text(rival: Option<OtherVersion>) -> String {
     rival
         .map(|rival| rival.words(&format!("day {}", rival.saved.changed_ms)))
         .unwrap_or_default()
@@ -28,7 +28,7 @@ fn notice_text(rival: Option<Rival>) -> String {
 
 fn on_opening(copies: &[(Saved, Edits)], index: usize, opened_by: Option<Origin>) -> String {
     let (saved, edits) = &copies[index];
-    notice_text(Rival::of(copies, Some(saved), edits, opened_by))
+    notice_text(OtherVersion::of(copies, Some(saved), edits, opened_by))
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn an_opened_file_and_the_own_copy_each_name_the_other() {
 fn an_old_link_and_a_newer_backup_name_the_copy_that_was_here() {
     let copies = [copy("Mine", "", 1, None)];
     let (_, linked) = copy("Old", "", 0, None);
-    let notice = notice_text(Rival::of(&copies, None, &linked, Some(Origin::Link)));
+    let notice = notice_text(OtherVersion::of(&copies, None, &linked, Some(Origin::Link)));
     assert!(
         notice.starts_with("This version came from a link.") && notice.contains("your default")
     );
@@ -101,5 +101,5 @@ fn nothing_is_said_when_no_version_could_be_mistaken() {
         assert_eq!(on_opening(&copies, index, opened_by), "", "{index}");
     }
     let blank = Edits::of("08-gossip");
-    assert_eq!(Rival::of(&copies, None, &blank, None), None);
+    assert_eq!(OtherVersion::of(&copies, None, &blank, None), None);
 }

@@ -98,7 +98,10 @@ fn a_return_to_the_goal_after_one_miss_sets_a_new_problem() {
 fn undo_earns_nothing_even_after_a_reload() {
     let mut tab = Tab::open(OWNER);
     decide(&mut tab, false);
-    assert_says(tab.goal().way_out(&tab.state).unwrap(), "still counts");
+    assert_says(
+        tab.goal().dead_end_advice(&tab.state).unwrap(),
+        "still counts",
+    );
     tab.press("z").rest();
     assert_says(play(&mut tab, true), "Solve a new problem");
     let mut tab = tab.reload();

@@ -133,7 +133,7 @@ impl ActiveGoal {
     }
 
     /// Advice on what to do after a wrong decision, or once the last allowed move has been made.
-    pub fn way_out(&self, page: &LessonState) -> Option<String> {
+    pub fn dead_end_advice(&self, page: &LessonState) -> Option<String> {
         let board = &self.board;
         if self.play.is_following() || board.verdict.is_some() {
             return None;
@@ -152,7 +152,8 @@ impl ActiveGoal {
 
     /// Advice at a dead end, or for someone who has never played a goal of this kind.
     pub fn coaching(&self, page: &LessonState) -> Option<String> {
-        self.way_out(page).or_else(|| self.beginner_advice(page))
+        self.dead_end_advice(page)
+            .or_else(|| self.beginner_advice(page))
     }
 
     fn beginner_advice(&self, page: &LessonState) -> Option<String> {

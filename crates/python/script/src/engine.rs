@@ -354,10 +354,10 @@ impl Python<'_> {
                 && !pace.advance(&mut lab, stop, &*program)
             {
                 if lab.events() > EVENTS_MAX {
-                    return Err(Fault {
-                        error: self.program_wide_error(too_many_events()),
-                        cause: ErrorCause::Events,
-                    });
+                    return Err(Fault::new(
+                        self.program_wide_error(too_many_events()),
+                        ErrorCause::Events,
+                    ));
                 }
                 let done = lab.now().as_secs_f64() / until.as_secs_f64().max(1e-9);
                 (self.progress)((pane as f64 + done.min(1.0)) / pane_count);
@@ -389,13 +389,13 @@ impl Python<'_> {
         let result = result.and_then(|result| {
             result.map_err(|Fault { error, cause }| {
                 let advice =
-                    vm::with(|_| Advised::new(error, Clues::default(), &Text::new(source)));
+                    vm::with(|_| Advised::new(*error, Clues::default(), &Text::new(source)));
                 let error = advised.insert((advice, Time::ZERO)).0.untried();
-                Fault { error, cause }
+                Fault::new(error, cause)
             })
         });
         let diagnosis = result.err().map(|fault| Diagnosis {
-            error: fault.error.into(),
+            error: (*fault.error).into(),
             cause: fault.cause,
             missing_parameter,
         });

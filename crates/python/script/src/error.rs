@@ -91,16 +91,22 @@ impl std::error::Error for CodeError {}
 /// [`CodeError`] is a released type and cannot gain a field.
 #[derive(Debug)]
 pub(crate) struct Fault {
-    pub error: CodeError,
+    pub error: Box<CodeError>,
     pub cause: ErrorCause,
+}
+
+impl Fault {
+    pub fn new(error: CodeError, cause: ErrorCause) -> Self {
+        Self {
+            error: Box::new(error),
+            cause,
+        }
+    }
 }
 
 impl From<CodeError> for Fault {
     /// Blames the program itself, rather than a limit or the engine.
     fn from(error: CodeError) -> Self {
-        Self {
-            error,
-            cause: ErrorCause::Program,
-        }
+        Self::new(error, ErrorCause::Program)
     }
 }

@@ -194,7 +194,7 @@ impl HashRunner<'_> {
                 advice: None,
             }),
             Err(Fault { error, cause }) => Err(Box::new(Refusal {
-                fault: CodeError { printed, ..error },
+                fault: CodeError { printed, ..*error },
                 cause,
                 advised: recorder.take_advice().map(|(advised, _)| advised),
                 key: latest,

@@ -105,12 +105,12 @@ impl Loaded {
             hooks::call(Origin::Load(turn), &loaded.0, || {
                 loaded.run("", |vm| loaded.load(node, &names, vm))
             })?;
-            Ok(loaded)
+            Ok::<_, Fault>(loaded)
         };
         let steps = meter::steps();
         match attempt() {
             Err(fault) if shared.is_from_demo(&fault.error) => {
-                shared.demo_fault.get_or_init(|| fault.error);
+                shared.demo_fault.get_or_init(|| *fault.error);
                 meter::refund_since(steps);
                 shared.advised.take();
                 attempt()
@@ -238,10 +238,10 @@ impl Loaded {
                     "the return values of {function} {}",
                     messages::TOO_MUCH_RETURNED
                 );
-                return Err(Fault {
-                    error: shared.code.fault_at(function, Kind::Limit, message),
-                    cause: ErrorCause::TapeSize,
-                });
+                return Err(Fault::new(
+                    shared.code.fault_at(function, Kind::Limit, message),
+                    ErrorCause::TapeSize,
+                ));
             }
         }
         Ok(answer)
@@ -271,10 +271,7 @@ impl Loaded {
             .observe(shared.clock.get(), fired, effects);
         observed.map_err(|why| {
             let error = shared.code.fault_at(function, Kind::Limit, why);
-            Fault {
-                error: shared.advise(error, Clues::default()),
-                cause: ErrorCause::Runaway,
-            }
+            Fault::new(shared.advise(error, Clues::default()), ErrorCause::Runaway)
         })
     }
 
@@ -311,14 +308,11 @@ impl Loaded {
                 .flatten()
                 .unwrap_or_else(|trip| {
                     clues.take();
-                    Err(Fault {
-                        cause: trip.cause,
-                        error: messages::tripped(code, function, trip),
-                    })
+                    let cause = trip.cause;
+                    Err(Fault::new(messages::tripped(code, function, trip), cause))
                 })
-                .map_err(|fault| Fault {
-                    error: self.0.shared.advise(fault.error, clues.take()),
-                    ..fault
+                .map_err(|Fault { error, cause }| {
+                    Fault::new(self.0.shared.advise(*error, clues.take()), cause)
                 })
         })
     }

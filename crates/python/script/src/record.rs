@@ -157,7 +157,7 @@ impl Options<'_> {
         work: impl FnOnce(Rc<Recorder>) -> R,
     ) -> Result<(R, Tape, Stats), CodeError> {
         let (result, tape, stats, _) = self.attempt(source, work);
-        Ok((result.map_err(|fault| fault.error)?, tape, stats))
+        Ok((result.map_err(|fault| *fault.error)?, tape, stats))
     }
 
     /// Like [`run`](Self::run), but keeps the tape and the advice of a program that fails.

@@ -7,7 +7,7 @@ use faultline_runtime::testing::{
 };
 use faultline_testing::seeds;
 
-use super::mechanism::UPDATE;
+use super::mechanism::UPDATE_TONE;
 use super::{Gossip, Summary};
 
 /// Each seed's time to spread, in milliseconds and sorted. Every run must inform every node.
@@ -208,7 +208,7 @@ fn the_mechanism_shows_who_informed_whom() {
     let messages = lab.view().cluster.messages;
     let update = messages
         .iter()
-        .find(|message| message.tone == UPDATE)
+        .find(|message| message.tone == UPDATE_TONE)
         .unwrap();
     assert_eq!((update.from, update.to, &*update.name), (0, 2, "Push"));
 

@@ -343,7 +343,7 @@ fn dense_windows_are_thinned_steadily() {
                 to: Time::from_secs(3),
                 messages: limit,
                 selected: Selection::Message(selected.clone()),
-                ..all(&lab)
+                ..full_window(&lab)
             },
         )
     };
@@ -372,7 +372,7 @@ fn with_too_many_nodes_the_selected_and_faulty_ones_get_the_lanes() {
     let window = |selected| Window {
         lanes: 2,
         selected,
-        ..all(&lab)
+        ..full_window(&lab)
     };
     let names = |diagram: &SpaceTime| -> Vec<String> {
         diagram

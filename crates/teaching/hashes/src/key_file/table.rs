@@ -6,7 +6,9 @@ use csv_core::{ReadFieldResult, ReaderBuilder};
 use faultline_input::text::normalize;
 use faultline_systems::text::{excerpt, listed};
 
-use super::{Collector, KeyFile, KeyFileError, counted, is_heading, is_markup, trim, unquote};
+use super::{
+    Collector, KeyFile, KeyFileError, counted_if_any, is_heading, is_markup, trim, unquote,
+};
 
 /// The separators to try. If several fit equally well the last wins, because a file separated by
 /// semicolons may also contain decimal commas.
@@ -165,7 +167,10 @@ impl Table {
             }
         });
         let more = columns.len().saturating_sub(MAX_COLUMNS_LISTED);
-        listed(described.chain(counted(more as u64, "more", "more")), "and")
+        listed(
+            described.chain(counted_if_any(more as u64, "more", "more")),
+            "and",
+        )
     }
 
     /// Reads the column with this number, from 1, or else this heading, in any case.
@@ -246,10 +251,10 @@ impl Table {
         };
         let notes = [
             Some(format!("The keys are those of column {name}, {start}.")),
-            counted(self.title_rows as u64, "line", "lines")
+            counted_if_any(self.title_rows as u64, "line", "lines")
                 .filter(|_| has_headings)
                 .map(|lines| format!("That leaves out {lines} above the headings.")),
-            counted(empty_cells, "row has", "rows have")
+            counted_if_any(empty_cells, "row has", "rows have")
                 .map(|rows| format!("{rows} nothing in that column.")),
             first_multiline_row.map(|line| {
                 format!("A quotation that begins on line {line} joins several lines into one row.")

@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 use faultline_curriculum::suite::Suite;
 use faultline_sim::{Kind, Purpose, Stream, Time};
 use faultline_systems::registry;
+use serde::Deserialize as _;
 use serde_json::json;
 
 use super::outages::{FaultEffect, FaultInterval};

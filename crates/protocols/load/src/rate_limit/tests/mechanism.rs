@@ -42,7 +42,7 @@ const LOW_TRAFFIC: &str = "good_every=60s bad_every=60s";
 
 #[test]
 fn the_good_user_can_be_left_out_of_any_picture() {
-    for (set, commands) in STATES {
+    for (set, commands) in SCENARIOS {
         let mut lab = run(set, commands, "0s");
         for at in ["1003ms", "7777ms"] {
             seek(&mut lab, at);

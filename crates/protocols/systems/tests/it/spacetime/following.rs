@@ -6,7 +6,7 @@ use faultline_systems::sharding::INFO;
 use faultline_systems::{SpaceTimeModel, Window};
 use faultline_view::{Selection, SpaceTime};
 
-use super::{all, full_diagram, lab, place, run, seek, trace};
+use super::{full_diagram, full_window, lab, place, run, seek, trace};
 
 /// The next number from a linear congruential generator.
 fn next(state: &mut u64, below: u64) -> u64 {
@@ -91,7 +91,7 @@ fn a_model_that_followed_equals_a_fresh_one() {
             let window = Window {
                 from: Time::from_millis(700),
                 to: Time::from_millis(1_700),
-                ..all(&lab)
+                ..full_window(&lab)
             };
             let followed = comparable(model.diagram(lab.now(), &window));
             let expected = comparable(fresh.diagram(lab.now(), &window));

@@ -19,6 +19,17 @@ pub enum Kind {
     Stopped,
 }
 
+impl Kind {
+    /// The cause of an error of this kind that the meter did not raise. Such an error is `Stopped`
+    /// only if the compiler has panicked.
+    pub(crate) fn default_cause(self) -> ErrorCause {
+        match self {
+            Self::Stopped => ErrorCause::Engine,
+            Self::Syntax | Self::Runtime | Self::Limit | Self::Answer => ErrorCause::Program,
+        }
+    }
+}
+
 /// A call in an error's traceback.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call {
@@ -105,8 +116,25 @@ impl Fault {
 }
 
 impl From<CodeError> for Fault {
-    /// Blames the program itself, rather than a limit or the engine.
     fn from(error: CodeError) -> Self {
-        Self::new(error, ErrorCause::Program)
+        let cause = error.kind.default_cause();
+        Self::new(error, cause)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::text::{Source, Text};
+
+    #[test]
+    fn a_panic_in_the_compiler_is_not_blamed_on_the_program() {
+        let text = Text::new(Source {
+            name: "hash.py",
+            text: "pass",
+        });
+        let cause = |kind| Fault::from(text.fault(kind, Default::default(), "why")).cause;
+        assert_eq!(cause(Kind::Stopped), ErrorCause::Engine);
+        assert_eq!(cause(Kind::Syntax), ErrorCause::Program);
     }
 }

@@ -87,8 +87,8 @@ impl Refusal {
 impl From<CodeError> for Box<Refusal> {
     fn from(fault: CodeError) -> Self {
         Box::new(Refusal {
+            cause: fault.kind.default_cause(),
             fault,
-            cause: ErrorCause::Program,
             advised: None,
             key: None,
         })

@@ -124,7 +124,7 @@ impl Live {
             .recorder
             .fault
             .take()
-            .map_or(reached, |failure| Err(failure.error))
+            .map_or(reached, |failure| Err(*failure.error))
         {
             Ok(is_complete) => Ok(is_complete),
             Err(mut failure) => {

@@ -81,7 +81,7 @@ impl ProgramError {
     ///
     /// This is for callers that have only the error, and goes by its message.
     pub fn is_engine_fault(&self) -> bool {
-        // Faultline itself never depends on the wording: it gets an `ErrorCause` from the engine.
+        // Faultline's own engine reports an `ErrorCause`, and does not depend on this wording.
         self.message.starts_with(Self::ENGINE_FAULT)
     }
 }

@@ -159,7 +159,11 @@ fn compiled(text: &Py<PyStr>, mode: Mode, vm: &VirtualMachine) -> PyResult {
     match compile::dynamic(text, mode) {
         Ok(code) => Ok(vm.ctx.new_code(code).into()),
         Err(error) if error.kind == Kind::Stopped => {
-            Err(meter::trip(error.kind, error.message, vm))
+            let trip = meter::Trip {
+                cause: error.kind.default_cause(),
+                ..meter::Trip::here(error.kind, error.message, vm)
+            };
+            Err(meter::trip_with(trip, vm))
         }
         Err(error) => {
             let message = error.message.trim_start_matches("SyntaxError: ");

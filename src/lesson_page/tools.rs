@@ -27,7 +27,6 @@ use crate::lazy::lazy;
 use crate::sweep::StagedChart;
 use crate::workspace::code::CodeState;
 use crate::workspace::intent::Workspace;
-use crate::workspace::keys::Press;
 use crate::workspace::panel::{Panel, Tab};
 use crate::workspace::{charts, code, console, log, share, spacetime};
 

@@ -225,7 +225,7 @@ fn leave(handlers: &Handlers, _: &Event) {
 
 /// Stops a touch that grabs a target from scrolling the page.
 fn touch(handlers: &Handlers, event: &TouchEvent) {
-    let (Some(touch), Some(canvas)) = (event.is_touch().get(0), element(event)) else {
+    let (Some(touch), Some(canvas)) = (event.touches().get(0), element(event)) else {
         return;
     };
     let bounds = canvas.get_bounding_client_rect();

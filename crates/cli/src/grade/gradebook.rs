@@ -4,8 +4,8 @@
 //! `mod/assign/gradingtable.php`.
 //!
 //! Importing the file can overwrite marks that were entered after the export with whatever the file
-//! holds, even a blank. The result therefore leaves out the rows and columns that grading did not
-//! fill in.
+//! holds, even a blank. Unless `--whole-gradebook` is given, the result therefore leaves out the
+//! students whom grading left unchanged, and Canvas's other assignments.
 
 mod layout;
 mod roster;

@@ -48,7 +48,7 @@ pub trait Profile: System<Process = Node<Self>> + Debug {
     /// The state that a client keeps between requests.
     type Session: Clone + Debug + Default;
     /// The commands that a node can be given from outside the network.
-    type Order: Clone + Payload;
+    type NodeCommand: Clone + Payload;
 
     /// Whether a client sets its timers before it sends, and names the request in its timeout.
     const SETS_TIMERS_FIRST: bool = false;
@@ -99,7 +99,7 @@ pub trait Profile: System<Process = Node<Self>> + Debug {
     /// Delivers a message to a server that has no handlers.
     fn receive_bare(server: &mut Server, from: NodeId, body: &Body, out: &mut Out<Self>);
 
-    fn on_command(_: &mut Node<Self>, _: Self::Order, _: &mut Out<Self>) {}
+    fn on_command(_: &mut Node<Self>, _: Self::NodeCommand, _: &mut Out<Self>) {}
 
     /// Checks for a response that is already wrong, whatever happens later in the run.
     fn safety(judge: &Judge, kernel: &Kernel) -> Safety;

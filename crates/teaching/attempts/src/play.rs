@@ -177,11 +177,11 @@ impl Play {
         match input {
             Input::Move(command) => {
                 self.last_checked = None;
-                self.game.make(session, command)?;
+                self.game.make_move(session, command)?;
                 self.history.push(before);
             }
             Input::Onward => {
-                self.destination = self.game.onward(session)?;
+                self.destination = self.game.continue_attempt(session)?;
                 if self.goal.kind() == Kind::Break && self.destination > Some(session.now()) {
                     self.history.push(before);
                 }
@@ -236,7 +236,7 @@ impl Play {
 
     /// Goes back to a run, or else to the start.
     fn return_to(&mut self, session: &mut Session, run: Option<Run>) -> Result<(), String> {
-        self.game.forget();
+        self.game.before_rewind();
         self.last_checked = None;
         self.destination = None;
         let start = self.variant.as_ref().unwrap_or(&self.goal.start);

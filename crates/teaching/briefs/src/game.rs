@@ -82,7 +82,7 @@ impl Game for BriefGame {
         matches!(self.phase, Phase::Testing(_))
     }
 
-    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+    fn make_move(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
         let design = match command
             .split_once('=')
             .filter(|_| !command.starts_with(DESIGN_MOVE))
@@ -94,11 +94,11 @@ impl Game for BriefGame {
             None => design_of_move(command)?,
         };
         self.brief.rules().check(&design)?;
-        self.forget();
+        self.before_rewind();
         go_to(session, &self.brief.run(&design))
     }
 
-    fn onward(&mut self, _: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+    fn continue_attempt(&mut self, _: &mut dyn GoalSession) -> Result<Option<Time>, String> {
         self.phase = Phase::Testing(Box::new(self.brief.test(&self.design)));
         Ok(None)
     }
@@ -107,7 +107,7 @@ impl Game for BriefGame {
         matches!(self.phase, Phase::Ready)
     }
 
-    fn forget(&mut self) {
+    fn before_rewind(&mut self) {
         self.phase = Phase::Received;
     }
 

@@ -239,7 +239,7 @@ impl Game for Breaking {
         Ok(stop)
     }
 
-    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+    fn make_move(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
         let is_open = |attempt: &&Attempt| session.now() < attempt.end;
         let attempt = self
             .attempt
@@ -268,7 +268,7 @@ impl Game for Breaking {
         Ok(())
     }
 
-    fn onward(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+    fn continue_attempt(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
         Ok(self
             .attempt
             .as_ref()

@@ -332,7 +332,7 @@ impl Game for Deciding {
         Ok(Some(self.destination()))
     }
 
-    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+    fn make_move(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
         let round = self
             .pending_round()
             .filter(|_| !self.is_reviewing)
@@ -350,12 +350,12 @@ impl Game for Deciding {
         Ok(())
     }
 
-    fn onward(&mut self, _: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+    fn continue_attempt(&mut self, _: &mut dyn GoalSession) -> Result<Option<Time>, String> {
         self.is_reviewing = false;
         Ok(Some(self.destination()))
     }
 
-    fn forget(&mut self) {
+    fn before_rewind(&mut self) {
         self.is_reviewing = false;
     }
 

@@ -104,7 +104,7 @@ impl Game for Diagnosing {
         Ok(None)
     }
 
-    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+    fn make_move(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
         self.check_guess(command)?;
         let mut run = Run {
             at: self.goal.start.at,
@@ -114,7 +114,7 @@ impl Game for Diagnosing {
         go_to(session, &run)
     }
 
-    fn onward(&mut self, _: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+    fn continue_attempt(&mut self, _: &mut dyn GoalSession) -> Result<Option<Time>, String> {
         Ok(None)
     }
 

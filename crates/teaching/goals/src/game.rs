@@ -16,15 +16,15 @@ pub trait Game {
         false
     }
     /// Makes a move, a choice or a setting, by its command.
-    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String>;
+    fn make_move(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String>;
     /// Presses the button that continues the attempt.
-    fn onward(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String>;
-    /// Whether `onward` would produce the verdict, with no further chance to act.
+    fn continue_attempt(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String>;
+    /// Whether `continue_attempt` would produce the verdict, with no further chance to act.
     fn is_last_chance(&self, _session: &dyn GoalSession) -> bool {
         false
     }
     /// Called just before the session returns to an earlier run.
-    fn forget(&mut self) {}
+    fn before_rewind(&mut self) {}
     /// The state of the attempt at the session's cursor.
     fn board(&self, session: &dyn GoalSession) -> Board;
 }

@@ -342,7 +342,7 @@ impl Game for Tuning {
             .is_some_and(|results| results.len() < self.terms.trials.len())
     }
 
-    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+    fn make_move(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
         let found = self
             .terms
             .settings
@@ -361,7 +361,7 @@ impl Game for Tuning {
         go_to(session, &self.run(0))
     }
 
-    fn onward(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+    fn continue_attempt(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
         go_to(session, &self.run(0))?;
         self.results = Some(Vec::new());
         Ok(None)
@@ -371,7 +371,7 @@ impl Game for Tuning {
         self.results.is_none()
     }
 
-    fn forget(&mut self) {
+    fn before_rewind(&mut self) {
         self.results = None;
     }
 

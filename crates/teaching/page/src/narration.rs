@@ -112,8 +112,8 @@ impl LessonState {
             || !(self.walkthrough.is_changed(self.session()) || self.has_moved_slider())
     }
 
-    /// Whether the step's text must be replaced by a notice, because the reader's changes may have
-    /// made it untrue of the run.
+    /// Whether the step's text must be replaced, because the reader's changes may have made it
+    /// untrue of the run.
     pub fn is_off_script(&self) -> bool {
         let is_goal = self.activity.has_stage() || self.awaits_goal();
         !self.content.is_playground()

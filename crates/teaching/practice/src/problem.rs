@@ -163,7 +163,7 @@ impl Problem {
         let mut attempt = || {
             let mut game = Rc::new(goal.clone()).game(&session)?;
             game.judge(&mut session)?;
-            game.make(&mut session, &command)?;
+            game.make_move(&mut session, &command)?;
             game.judge(&mut session)?;
             Ok(game.board(&session))
         };

@@ -22,7 +22,7 @@ extern "C" {
     #[wasm_bindgen(catch)]
     fn remove(path: &str) -> Result<(), Error>;
     /// Sends the engine a request. A crashed engine cannot continue, so a crash ends this program.
-    fn answer(order: &[u8]) -> Vec<u8>;
+    fn answer(request: &[u8]) -> Vec<u8>;
     pub fn complain(message: &str);
 }
 
@@ -57,7 +57,7 @@ impl Disk for Host {
 
 impl Engine for Host {
     fn record(&self, request: &RecordingRequest) -> Result<Recorded, ProgramError> {
-        match postcard::from_bytes(&answer(&tape::order(request))) {
+        match postcard::from_bytes(&answer(&tape::encode_request(request))) {
             Ok(EngineReply::Recorded(recorded)) => recorded,
             _ => panic!("the Python engine was built from other source than the assembler"),
         }

@@ -24,13 +24,13 @@ pub fn short_hash(bytes: &[u8]) -> String {
 }
 
 /// A request, encoded as the page sends it to the engine.
-pub fn order(request: &RecordingRequest) -> Vec<u8> {
+pub fn encode_request(request: &RecordingRequest) -> Vec<u8> {
     encoded(&EngineRequest::Record(request.clone()))
 }
 
 /// The name of the tape that answers a request. Its file is `NAME.bin`.
 pub fn name(request: &RecordingRequest) -> String {
-    short_hash(&order(request))
+    short_hash(&encode_request(request))
 }
 
 /// The contents of a recording's file.

@@ -100,7 +100,7 @@ impl<P: Profile> Process for Node<P> {
     type Message = Body;
     type Timer = Timer;
     type Disk = Disk;
-    type Command = P::Order;
+    type Command = P::NodeCommand;
     type Line = Line;
 
     fn boot(settings: &Rc<Settings>, id: NodeId) -> Self {
@@ -137,8 +137,8 @@ impl<P: Profile> Process for Node<P> {
         }
     }
 
-    fn on_command(&mut self, order: P::Order, out: &mut Out<P>) {
-        P::on_command(self, order, out);
+    fn on_command(&mut self, command: P::NodeCommand, out: &mut Out<P>) {
+        P::on_command(self, command, out);
     }
 
     fn size_bytes(&self) -> usize {

@@ -19,7 +19,7 @@ pub const SPEC: CommandSpec = CommandSpec {
 /// it clashing with a `tell` command.
 pub const ORDER: &str = "new rate";
 
-pub fn read<P: Profile<Order = Body>>(
+pub fn read<P: Profile<NodeCommand = Body>>(
     words: &Words,
     judge: fn(&mut P) -> &mut Judge,
 ) -> Result<OwnCommand<P>, CommandError> {

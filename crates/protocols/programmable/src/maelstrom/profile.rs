@@ -99,7 +99,7 @@ impl Session {
 
 impl Profile for Maelstrom {
     type Session = Session;
-    type Order = Body;
+    type NodeCommand = Body;
 
     const CHECKS: Checks = Checks::Doubling(u64::MAX);
 

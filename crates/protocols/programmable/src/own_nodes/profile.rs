@@ -97,7 +97,7 @@ pub enum Offered {
 
 impl Profile for OwnNodes {
     type Session = ();
-    type Order = Body;
+    type NodeCommand = Body;
 
     const SETS_TIMERS_FIRST: bool = true;
     const FAILS_OVER: bool = true;

@@ -166,7 +166,7 @@ impl Session {
 
 impl Profile for Stdio {
     type Session = Session;
-    type Order = Body;
+    type NodeCommand = Body;
 
     const FINAL_ATTEMPTS: u32 = 1;
     // Checking a longer history in mid-run would hold up real processes.

@@ -26,7 +26,7 @@ enum MainAction {
 
 /// The current action of a remote control, which cannot make moves.
 enum RemoteAction {
-    /// Speeds up the solution that is being shown.
+    /// Skips ahead in the solution that is being shown.
     Hurry,
     /// Answers one decision with this command, so that the room can think about the next.
     Answer(String),

@@ -158,7 +158,7 @@ pub fn experiment(start: &Start, seed: u64) -> usize {
         for pane in (0..session.pane_count()).filter(|pane| setting.panes.contain(*pane)) {
             assert_eq!(value_in(session, pane, setting.key), value);
         }
-        assert_no_silent_failure(&tab, &before);
+        assert_no_silent_failure(&tab, &before, setting.key);
         if session.edits() == authored {
             continue;
         }
@@ -257,7 +257,7 @@ fn assert_controls_match(tab: &Tab) {
 
 /// Asserts that every command has had its effect in every run, or that the *Settings* tab reports
 /// that it has not.
-fn assert_no_silent_failure(tab: &Tab, before: &Run) {
+fn assert_no_silent_failure(tab: &Tab, before: &Run, changed: Key) {
     let session = tab.session();
     let reported = failed_commands(session).join(" ");
     for pane in 0..session.pane_count() {
@@ -277,11 +277,13 @@ fn assert_no_silent_failure(tab: &Tab, before: &Run) {
                 .iter()
                 .any(|command| command.at.as_nanos() == earlier.at);
             let is_reported = tab.state.settings_notice().is_some() || !reported.is_empty();
-            // Setting a size back to 1 takes the reader's own command away.
-            assert!(
-                is_kept || is_reported || earlier.text.starts_with("size "),
-                "{earlier:?}"
-            );
+            // Setting a size back to 1, or the loss back to 0, removes the command that set it.
+            let is_reset = match changed {
+                Key::Size(_) => earlier.text.starts_with("size "),
+                Key::Loss => earlier.text.starts_with("loss "),
+                Key::Param(_) => false,
+            };
+            assert!(is_kept || is_reported || is_reset, "{earlier:?}");
         }
     }
 }

@@ -228,19 +228,20 @@ fn mistakes_in_the_table_are_reported() {
 
 #[test]
 fn exploration_is_not_a_command() {
-    let events = "[{ at = '1s', command = 'explore:{}' }]";
-    let scenario = format!("[[suites.scenarios]]\nid = 'own'\nname = 'Own'\ntimeline = {events}");
-    let mut tables = vec![scenario];
-    for runs in ["runs = 4", "runs = 8"] {
-        for key in ["timeline", "afterwards"] {
-            tables.push(TABLE.replace(runs, &format!("{runs}\n{key} = {events}")));
+    for (command, refusal) in [("explore:", "explore:"), ("explore:{}", "no entry for {}")] {
+        let events = format!("[{{ at = '1s', command = '{command}' }}]");
+        let scenario = "[[suites.scenarios]]\nid = 'own'\nname = 'Own'";
+        let mut tables = vec![format!("{scenario}\ntimeline = {events}")];
+        for runs in ["runs = 4", "runs = 8"] {
+            for key in ["timeline", "afterwards"] {
+                tables.push(TABLE.replace(runs, &format!("{runs}\n{key} = {events}")));
+            }
         }
-    }
-    for table in tables {
-        let problems = compile(&files_with(&table)).expect_err(&table);
-        let refusal = "explore:";
-        let is_refused = problems.iter().any(|found| found.message.contains(refusal));
-        assert!(is_refused, "{table}: {problems:?}");
+        for table in tables {
+            let problems = compile(&files_with(&table)).expect_err(&table);
+            let is_refused = problems.iter().any(|found| found.message.contains(refusal));
+            assert!(is_refused, "{table}: {problems:?}");
+        }
     }
 }
 
@@ -250,7 +251,7 @@ fn limits_cannot_be_written_as_lists_to_pick_from() {
     let scenario = format!("[[suites.scenarios]]\nid = 'own'\nname = 'Own'\n{pick}");
     for table in [
         scenario,
-        TABLE.replace("runs = 8", &format!("runs = 8\n{pick}")),
+        TABLE.replace("runs = 4", &format!("runs = 4\n{pick}")),
     ] {
         let problems = compile(&files_with(&table)).expect_err(&table);
         let refusal = "are reserved in pick; use [suites.explore]";

@@ -127,8 +127,10 @@ async fn every_step_fits_a_low_screen() -> Result<()> {
         async |page| {
             page.before_load(NO_FULL_SCREEN).await?;
             let mut problems = Vec::new();
-            // These lessons have the widest switches and the longest text.
-            for address in course::changed_and(&["02-scaling", "10-breaker", "47-paxos"]) {
+            // These lessons have the widest switches and the longest text. The recap of
+            // 12-discovery hangs Chromium unless its columns have a minimum height.
+            let sample = ["02-scaling", "10-breaker", "12-discovery", "47-paxos"];
+            for address in course::changed_and(&sample) {
                 lesson::follow(page, &address).await?;
                 press(page, ['f']).await?;
                 page.wait_for("#main.room").await?;

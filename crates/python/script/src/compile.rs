@@ -26,18 +26,20 @@ use crate::{corrections, coverage, messages, panic};
 use legacy::Dialect;
 pub use names::Names;
 
-/// Inserts the tracer's probes into a tree that has its step checks.
+/// A function that inserts the debugger's tracing probes into a syntax tree. It is called after
+/// step counting has been inserted.
 type Tracing<'a> = &'a dyn Fn(&mut Mod, &Text);
 
 /// A compiled program.
 pub struct Code {
     pub text: Text,
     pub bytecode: CodeObject,
-    /// The bytecode without the program's [demo], if it has one.
+    /// The bytecode without the program's [demo] (its `if __name__ == "__main__":` blocks), if it
+    /// has one. This is run instead if the demo fails.
     pub without_demo: Option<CodeObject>,
     pub names: Names,
     pub dialect: Dialect,
-    /// The places of the values that `hash` [returns].
+    /// The source range of each expression that the learner's `hash` function [returns].
     pub returns: Vec<TextRange>,
 }
 

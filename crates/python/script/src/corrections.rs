@@ -22,7 +22,8 @@ use rustpython_vm::{PyResult, VirtualMachine};
 pub use syntax::correct as correct_syntax;
 pub use syntax::nodes::At;
 
-/// Corrects the built-in types and functions. The guards come later, and wrap the corrected ones.
+/// Corrects the built-in types and functions. The guards that charge built-ins for their work
+/// (`vm/guards.rs`) are installed afterwards, so they wrap the corrected versions.
 pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     arguments::install(vm);
     containers::install(vm)?;

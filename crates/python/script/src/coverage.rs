@@ -28,8 +28,9 @@ thread_local! {
 pub struct Coverage(PhantomData<*const ()>);
 
 impl Coverage {
-    /// Starts watching. A program may be an edited copy of its lesson's `protocol`, whose unchanged
-    /// functions are then left out.
+    /// Starts recording coverage. `protocol` is the text of the lesson's `protocol.py`. The program
+    /// may be an edited copy of it, and functions that are unchanged from it are not reported as
+    /// untested.
     pub fn start(protocol: &str) -> Self {
         Code::forget_last();
         STATE.set(Some(State {

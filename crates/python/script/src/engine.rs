@@ -23,7 +23,8 @@ use crate::{CodeError, Kind, Limits, Source, Stats, slips, vm};
 
 /// The number of events between two checks of whether the program has failed.
 const EVENTS_PER_BATCH: u64 = 256;
-/// How long a repaired program runs beyond the time at which the original failed.
+/// To verify the advice in an error message, a copy of the program that follows the advice is run.
+/// This is how long that copy runs beyond the time at which the original failed.
 const TRIAL_MARGIN: Span = Span::from_secs(2);
 /// The start of the error message for a program that has nothing for the system to call.
 pub(crate) const NO_FUNCTIONS: &str =
@@ -41,8 +42,8 @@ pub struct Python<'a> {
     pub progress: &'a dyn Fn(f64),
 }
 
-/// A program's error, with what a caller needs to know to remedy it. [`ProgramError`] is a stored
-/// type, and cannot carry that itself.
+/// A program's error, with what a caller needs to know to remedy it. These extra fields cannot go
+/// in [`ProgramError`], because that type is stored and its layout must not change.
 #[doc(hidden)]
 #[derive(Debug)]
 #[non_exhaustive]
@@ -62,7 +63,7 @@ pub(crate) struct Attempt<R> {
     pub tape: Tape,
     pub stats: Stats,
     pub diagnosis: Option<Diagnosis>,
-    /// Why the program was running, if it failed in a call.
+    /// If the program failed in a call from the system, the kind of call that it was.
     pub failed_in: Option<Origin>,
     /// The advice in the diagnosis, which has not yet been verified by running a repaired program.
     pub advised: Option<TimedAdvice>,
@@ -236,7 +237,8 @@ impl Python<'_> {
 
     /// The engine with a limit on steps in place of the one on time.
     fn with_step_limit(&self, steps: u64) -> Python<'_> {
-        // The host's clock is still called, as a heartbeat, but it cannot end the run.
+        // Keep calling the host's clock callback, which the host also uses as a heartbeat, but
+        // ignore its answer so that it cannot end the run.
         let clock = self.limits.clock.clone().map(|clock| {
             Rc::new(move || {
                 clock();
@@ -251,8 +253,9 @@ impl Python<'_> {
         Python { limits, ..*self }
     }
 
-    /// Keeps an error's advice only if following it gets the pane past the error. Returns the slip
-    /// (the likely coding mistake) that the advice describes.
+    /// Verifies the advice in an error message by running a copy of the program that follows it,
+    /// and keeps the advice only if that copy gets past the error. Returns the slip (the likely
+    /// coding mistake) that the advice describes.
     pub(crate) fn try_advice(
         &self,
         recording: &RecordingRequest,
@@ -261,8 +264,8 @@ impl Python<'_> {
         advised: Option<TimedAdvice>,
         error: &mut ProgramError,
     ) -> Option<Slip> {
-        // Check that the advice is for this error: a recording reports its first fault, but keeps
-        // the advice for its latest.
+        // If the program failed more than once, the recording reports the first error but holds the
+        // advice for the latest. So check that the advice is for this error.
         let (advised, at) =
             advised.filter(|(advised, _)| advised.untried().message == error.message)?;
         let until = Time::from_nanos(recording.until).max(at);

@@ -20,8 +20,9 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// The cause of an error of this kind that the meter did not raise. Such an error is `Stopped`
-    /// only if the compiler has panicked.
+    /// The cause to report for an error of this kind, unless the meter (which enforces the limits)
+    /// raised it and supplied its own. Outside the meter, only a panic in the compiler gives
+    /// `Stopped`, so the engine is blamed for that.
     pub(crate) fn default_cause(self) -> ErrorCause {
         match self {
             Self::Stopped => ErrorCause::Engine,
@@ -63,7 +64,8 @@ pub struct CodeError {
 }
 
 impl CodeError {
-    /// The line of the call that went too deep. The error itself arises as the function is entered.
+    /// For a `RecursionError`, the line of the call that went too deep. The error's own line is
+    /// less useful, because it is raised as the called function is entered.
     pub(crate) fn recursive_call(&self) -> Option<u32> {
         let call = self.trace.last()?;
         self.message

@@ -31,7 +31,8 @@ const REPEATED_KEYS: usize = 8;
 /// The virtual time of that restart. It is not a round number, so that a clock reading differs
 /// whatever its unit.
 const RESTART_AT: Time = Time::from_nanos(98_765_432_123_457);
-/// How many keys a repair is tried on.
+/// How many keys are hashed to test a repair: a copy of the program with a suspected mistake
+/// corrected.
 const TRIAL_KEYS: usize = 100;
 const TRIALS_MAX: usize = 4;
 /// Characters of a key that a message shows.
@@ -59,7 +60,8 @@ pub struct Hashed {
     pub hashes: Vec<Words>,
     /// The first lines that the program printed.
     pub printed: Vec<String>,
-    /// A sentence about a slip whose repair evidently improves the hashes.
+    /// Advice about a likely coding mistake, given only if correcting it evidently improves the
+    /// hashes.
     pub advice: Option<String>,
 }
 
@@ -238,7 +240,9 @@ impl HashRunner<'_> {
         Ok(())
     }
 
-    /// The first suspected slip whose repair at least halves the collisions, or widens a narrow hash.
+    /// Advice for a hash function that runs but gives poor hashes. It corrects each suspected slip
+    /// (coding mistake) in turn, and reports the first whose correction more than halves the
+    /// collisions, or lifts hashes that were all below `NARROW_HASH_LIMIT`.
     fn advice(&self, source: Source<'_>, keys: &[String], hashes: &[Words]) -> Option<String> {
         let count = keys.len().min(TRIAL_KEYS);
         let keys = &keys[..count];
@@ -286,7 +290,8 @@ fn require_hash(code: &Code) -> Result<(), Box<Refusal>> {
     Err(Refusal::advised(fault, code))
 }
 
-/// The start of a key, with any control characters, which may be the very cause of an error.
+/// A key, shortened for an error message. Control characters are kept, because they may be the very
+/// cause of the error.
 fn excerpt(key: &str) -> Cow<'_, str> {
     match key.char_indices().nth(KEY_CHARS_MAX) {
         Some((end, _)) => format!("{}…", &key[..end]).into(),

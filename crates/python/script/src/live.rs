@@ -1,4 +1,5 @@
-//! A protocol's recording that stays open, so that it can be extended.
+//! A recording of a Python protocol's run that stays open, so that it can be extended to a later
+//! time without running again from the start.
 
 use std::rc::Rc;
 

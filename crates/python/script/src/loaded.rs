@@ -44,7 +44,8 @@ pub struct Shared {
     pub protocol: Option<Hosting>,
     /// The run that the program drives, while the program can act on it.
     pub run: RefCell<Option<DrivenRun>>,
-    /// The error in the program's demo, after which the demo is left out.
+    /// The error raised by the program's demo (its `if __name__ == "__main__":` blocks). Once this
+    /// is set, the program is loaded without the demo.
     pub demo_fault: OnceCell<CodeError>,
     /// Where `hash` first returned an invalid value. Holds `None` if no `return` statement ran.
     pub bad_return: OnceCell<Option<TextRange>>,
@@ -56,7 +57,8 @@ pub struct Shared {
 pub type TimedAdvice = (Advised, Time);
 
 impl Shared {
-    /// Adds advice to a fault, and keeps the alternatives for a caller that can try them.
+    /// Adds the likeliest advice to an error. All the candidate advice is kept in `advised`, for a
+    /// caller that can verify it by running a repaired program.
     pub fn advise(&self, fault: CodeError, clues: Clues) -> CodeError {
         let advised = Advised::new(fault, clues, &self.code.text);
         let fault = advised.untried();
@@ -89,7 +91,8 @@ impl Drop for Loaded {
 }
 
 impl Loaded {
-    /// Loads a program by running its top level, for a node's turn if there is one.
+    /// Loads a program by running its top level. If it is loaded for a node, `turn` identifies the
+    /// call to that node which needs it.
     pub fn new(
         shared: &Rc<Shared>,
         turn: Option<Turn>,
@@ -293,11 +296,13 @@ impl Loaded {
                 if let Some(line) = stack::protocol_line(&error) {
                     fault.message = format!("In protocol.py, line {line}: {}", fault.message);
                 }
-                // Drop the exception with the meter muted. Its frames may hold a coroutine that it
-                // kept from being awaited, and reporting that would hide the real cause.
+                // The exception's frames may hold a coroutine that would have been awaited but for
+                // the exception. Dropping that would report "never awaited" and hide the real
+                // error, so drop it with the meter muted, which suppresses such reports.
                 meter::muted(|| drop(error));
-                // A program can give its exceptions any name. Keep one from passing for an engine
-                // fault with outside callers, who have only the message to go by.
+                // Callers outside this crate recognise an engine fault by the start of its message,
+                // and a program can give its exception that very name. Add a prefix so that it
+                // cannot pass for one.
                 if fault.message.starts_with(ProgramError::ENGINE_FAULT) {
                     fault.message.insert_str(0, "Exception: ");
                 }

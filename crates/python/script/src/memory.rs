@@ -69,7 +69,8 @@ pub(crate) fn uncounted(work: impl FnOnce()) -> isize {
     ALLOCATED_BYTES.replace(taken) - taken
 }
 
-/// Takes memory out of the count, or puts it back before it is freed.
+/// Adds `bytes` to this thread's count. The tracer subtracts its own memory so that the program is
+/// not charged for it, and adds it back before freeing it, since freeing subtracts it again.
 pub(crate) fn adjust(bytes: isize) {
     ALLOCATED_BYTES.set(ALLOCATED_BYTES.get() + bytes);
 }

@@ -12,7 +12,8 @@ pub use exceeded::{Exceeded, TOO_MUCH_RETURNED};
 pub use runtime::{NEVER_AWAITED, exception, tripped, undefined};
 pub use syntax::{compile_error, parse_error};
 
-/// The name for a record in a message, until we know the variable that holds it.
+/// How an error message refers to a record (a value with named fields, such as a message). It is
+/// later replaced by the expression that the program used, if that is known.
 pub const A_RECORD: &str = "this value";
 /// The most field names that a message lists.
 const NAMES_MAX: usize = 14;

@@ -72,7 +72,7 @@ struct Counters {
 #[derive(Default)]
 struct State {
     limits: Limits,
-    /// The step count at which the current call ends.
+    /// The step count at which the current call runs out of steps.
     deadline: u64,
     /// The step count at which the latest call began.
     call_start_steps: u64,
@@ -196,8 +196,9 @@ pub fn limit<T>(read: impl FnOnce(&Limits) -> T) -> T {
 
 /// Runs one call into the program, with a fresh allowance of steps.
 pub fn call<R>(vm: &VirtualMachine, run: impl FnOnce() -> R) -> Result<R, Trip> {
-    // Poll the clock here if it is due. Polling is also the host's heartbeat, and a short call
-    // would end before any poll.
+    // The host also uses polls of the clock as its heartbeat. A short call ends before its first
+    // poll, so poll here if enough steps have passed, or a long series of short calls would look
+    // like a hang.
     let is_due = STATE
         .with_borrow(|state| state.call_start_steps / STEPS_PER_POLL < steps() / STEPS_PER_POLL);
     if is_due && let Some(clock) = limit(|limits| limits.clock.clone()) {
@@ -319,8 +320,9 @@ pub fn spend(steps: u64, vm: &VirtualMachine) -> PyResult<()> {
     if is_due { poll(steps, vm) } else { Ok(()) }
 }
 
-/// Counts an item that an iterator gives. Only items in a row with no step between them add up, so
-/// a built-in such as `any` pays for them, but a loop, which pays for each round, does not pay twice.
+/// Counts an item that an iterator gives, and charges a step for every `ITEMS_PER_STEP` items in a
+/// row. Any step in between restarts the count. So a built-in such as `any` pays for the items that
+/// it consumes, while a `for` loop, which already pays a step for each round, does not pay twice.
 #[inline]
 pub fn spend_item(vm: &VirtualMachine) -> PyResult<()> {
     let in_a_row = COUNTERS.with(|counters| {
@@ -468,8 +470,9 @@ pub fn trip(kind: Kind, message: impl Into<String>, vm: &VirtualMachine) -> PyBa
 /// Like [`trip`], for a caller that knows more about the cause.
 pub fn trip_with(trip: Trip, vm: &VirtualMachine) -> PyBaseExceptionRef {
     if STATE.with_borrow(|state| !state.is_muted) {
-        // Do not read variables for an unawaited coroutine, which may be dropped while the list
-        // that held it is still locked for writing.
+        // The tracer normally reads the program's variables here. It must not if the error is an
+        // unawaited coroutine, because that may be dropped while the list that held it is still
+        // locked for writing.
         hooks::tripped(trip.unawaited.is_none(), vm);
     }
     STATE.with_borrow_mut(|state| {

@@ -1,8 +1,9 @@
 //! Loading the program of a [protocol](faultline_runtime::protocol).
 //!
-//! The program is an edited copy of the lesson's `protocol.py`, or replaces some of its classes. A
-//! test suite takes the invariants, the metrics and the fixed nodes from the lesson's file alone, so
-//! a program cannot replace them.
+//! The learner's program is an edited copy of the lesson's `protocol.py`, or replaces some of its
+//! classes. In a test suite, the program must not be able to replace the invariants, the metrics or
+//! the *fixed* nodes (those that always run the lesson's class), so these come from the lesson's
+//! file alone.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,7 +22,7 @@ use crate::vm::import;
 pub enum Audience {
     /// For the stage, which also needs the node cards and the results to draw.
     Stage,
-    /// For its invariants and metrics.
+    /// For a search or another run that needs only the invariants and metrics, and draws nothing.
     Search,
     /// For a test suite's verdict.
     Suite,
@@ -36,8 +37,9 @@ pub struct Hosting {
 }
 
 impl Hosting {
-    /// Whether a node runs only the lesson's `protocol.py` and ignores the learner's program, as
-    /// the observer and the fixed nodes do in a test suite.
+    /// Whether a node runs only the lesson's `protocol.py` and ignores the learner's program. In a
+    /// test suite this holds for the fixed nodes, and for the observer: the pseudo-node that
+    /// evaluates the invariants and metrics.
     pub fn ignores_program(&self, node: Option<u32>) -> bool {
         let is_fixed = |id| id == ProtocolRun::OBSERVER || self.run.borrow().fixed.contains(&id);
         self.audience == Audience::Suite && node.is_some_and(is_fixed)

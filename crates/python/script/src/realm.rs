@@ -38,7 +38,8 @@ pub struct Realm {
     pub ids: RefCell<Ids>,
     /// How long the program slept while it loaded, in nanoseconds. Its clock stays ahead by that.
     pub slept: Cell<u64>,
-    /// The program's functions that built-ins hold.
+    /// The program's functions that have been passed to the system's built-ins as callbacks, each
+    /// with the handle by which the built-ins refer to it.
     pub functions: RefCell<Vec<(Function, PyObjectRef)>>,
     /// The effects that built-ins have reported to the system during this call.
     pub effects: RefCell<Vec<Datum>>,

@@ -271,8 +271,9 @@ impl Recorder {
         Loaded::new(&self.shared, None, random, names)
     }
 
-    /// Loads the program for a batch of calls. A run makes many, so what the top level prints is
-    /// kept only if it is new.
+    /// Loads the program afresh for a batch of calls. A run may have many batches, and each load
+    /// runs the top level again, so its output is dropped if it only repeats that of an earlier
+    /// load.
     fn load_for_batch(&self, names: Names) -> Result<Loaded, Fault> {
         let start = meter::printed().len();
         let loaded = self.load(Stream::derive(self.seed, Purpose::Code, 0), names)?;
@@ -292,7 +293,8 @@ impl Recorder {
         let code = &self.shared.code;
         let fault = match self.shared.bad_return.get() {
             Some(Some(place)) => {
-                // A `return` did run, so drop the advice to add one.
+                // The value came from a `return` statement, so report the error there, and remove
+                // any advice in `reason` to add a `return`.
                 let (reason, _) = reason
                     .split_once(messages::ADD_RETURN)
                     .unwrap_or((reason, ""));

@@ -10,10 +10,11 @@ use faultline_sim::{Span, Time};
 
 /// How the error for too many timers begins.
 pub const MULTIPLYING: &str = "This node's timers are multiplying";
-/// The most running timers that other timers have started, not counting those that replace
-/// themselves.
+/// The limit on the net number of timers that timer handlers have added. A timer that only starts
+/// its own successor adds none.
 const SPAWNED_TIMERS_MAX: usize = 10_000;
-/// The most consecutive timers that may send identical messages within a second.
+/// The most consecutive timer firings that may send identical messages within a second. More
+/// suggest that one periodic timer has been started many times.
 const REPEATS_MAX: usize = 500;
 /// Repeated messages count only while at least this many timers are running.
 const RUNNING_MIN: usize = 100;

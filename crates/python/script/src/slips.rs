@@ -1,10 +1,11 @@
 //! Finds *slips* (common beginners' mistakes) in a program's syntax tree. An exception is often far
 //! from its cause, and many slips raise none at all.
 //!
-//! Nothing here runs until a program has failed, so it never changes a verdict. A finding is passed
-//! on only with evidence: either it [explains](Finding::explains) the very error that was raised,
-//! or a test suite has tried its [repair](Finding::repair). An explanation needs a
-//! [fix](Finding::fix) for the engine to try, unless the error leaves no other possibility.
+//! Nothing here runs until a program has failed, so it never changes a verdict. A finding is shown
+//! to the learner only with evidence: either it [explains](Finding::explains) the very error that
+//! was raised, or a test suite has tried its [repair](Finding::repair), an edited copy of the
+//! program. A finding that explains an error must also supply a [fix](Finding::fix), so that the
+//! engine can check that the error goes away, unless the error leaves no other possibility.
 
 mod awaits;
 mod callbacks;
@@ -78,13 +79,14 @@ struct Finding {
     /// The text that follows "On line 5, ".
     advice: String,
     explains_error: bool,
-    /// How likely the slip is when offered to a test suite; none if only an error can confirm it.
+    /// How likely the slip is, for a test suite that will try its repair. `None` if the finding is
+    /// not offered to suites, and is reported only when it explains an error.
     confidence: Option<Confidence>,
     /// The parts of the program that following the advice replaces, with their new texts.
     edits: Vec<(TextRange, String)>,
     is_partial: bool,
-    /// The *controls*: other edits that must fail the tests, or the tests are no evidence for the
-    /// repair.
+    /// The *controls*: alternative edits, such as disabling the same code. If the tests pass with
+    /// one of these too, then passing with the repair is no evidence that the advice is right.
     controls: Vec<(TextRange, &'static str)>,
 }
 
@@ -200,8 +202,8 @@ pub struct Cause {
 #[derive(Debug)]
 pub struct Repair {
     pub slip: Slip,
-    /// The lines of the error and of the slip, after the repair. Another error there refutes the
-    /// advice.
+    /// The line numbers of the original error and of the slip, in the repaired program. If that
+    /// program fails on either line, the advice is taken to be wrong.
     pub lines: [u32; 2],
 }
 

@@ -23,7 +23,7 @@ use crate::realm::{self, Realm};
 use crate::trace::hooks;
 use crate::{loaded, messages, meter, stack};
 
-/// Why a built-in refuses a program that is about to be loaded afresh.
+/// The error that a built-in gives when it is called by a program that is about to be reloaded.
 const RESTARTING: &str = "the program is restarting";
 
 /// Creates this module's Python types.
@@ -257,7 +257,8 @@ pub fn argument(value: &PyObject, realm: &Realm) -> Option<Datum> {
     })
 }
 
-/// A function that a built-in holds.
+/// The program's function for a handle that was given to a built-in, if the handle belongs to this
+/// realm.
 pub fn held(function: &Function, realm: &Realm) -> Option<PyObjectRef> {
     let functions = realm.functions.borrow();
     let (known, value) = functions.get(*function.0)?;

@@ -28,8 +28,8 @@ pub(crate) const MID_MIGRATION_DELAY: Span = Span::from_millis(20);
 const MORE_SEEDS: usize = 5;
 const MORE_SEEDS_WITH_FAULTS: usize = 2;
 
-/// A run to be made. The machines and times of its faults are chosen once the plain run, which has
-/// no strikes, is known.
+/// A planned run of the test. The exact machines and times of its strikes are chosen later, by
+/// examining the finished *plain* run: the one with the same seed and scenario but no strikes.
 #[derive(PartialEq)]
 pub(crate) struct Case {
     pub plain: Trial,
@@ -127,7 +127,8 @@ pub(crate) fn cases(brief: &Brief, design: &Design) -> Vec<Case> {
     cases
 }
 
-/// How many different jobs a part's machines have.
+/// How many distinct roles a part's machines have: two for a database (primary and replica), and
+/// otherwise one.
 pub(crate) fn roles(design: &Design, part: usize) -> usize {
     1 + usize::from(design.parts[part].kind == Kind::Database)
 }
@@ -271,8 +272,9 @@ impl Target {
             (Kind::Database, _) => "replica",
             _ => "",
         };
-        // A lone strike on a service keeps every instance as a candidate, because one among many
-        // may see no payment for a long time.
+        // If this is the run's only strike and it is on a service, keep every instance as a
+        // candidate. The strike waits for an instance that is handling a payment, and any one
+        // instance among many may see none for a long time.
         if kind != Kind::Service || !is_alone {
             machines = vec![machines.swap_remove(self.rank)];
         }

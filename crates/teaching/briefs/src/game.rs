@@ -47,8 +47,8 @@ struct BriefGame {
 }
 
 enum Phase {
-    /// The design has just been received, and the session may still have a link's own seed,
-    /// parameters and commands.
+    /// The design has just been received. The session may have come from a link with its own seed,
+    /// parameters and commands, which must still be replaced by the brief's.
     Received,
     Ready,
     Testing(Box<Test>),

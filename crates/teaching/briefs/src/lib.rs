@@ -5,8 +5,9 @@
 //! and ends in a [`Report`]. Only the design is ever taken from the learner: the seeds, the traffic
 //! and the faults come from the brief. A design without a brief gets the [`search`].
 //!
-//! A goal carries its [`terms`] encoded, and the page starts other goals with `Play::with_game`.
-//! Their code therefore never reaches the studio, and their lessons do not download it.
+//! A goal carries its [`terms`] as encoded bytes, and the page starts other kinds of goal with
+//! `Play::with_game`. So the code for those goals never calls into the design studio, and their
+//! lessons do not have to download it.
 
 mod announcement;
 mod attack;

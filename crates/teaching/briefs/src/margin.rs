@@ -6,7 +6,7 @@ use faultline_goals::expr::{Expr, Function, Value};
 use faultline_goals::scope::Scope;
 use faultline_runtime::text::grouped;
 
-/// A margin is a close call below this share of its limit.
+/// A promise is a close call if its figure is within this share of its limit.
 const CLOSE_SHARE_OF_LIMIT: f64 = 0.1;
 /// A promise such as "95% on time" is a close call if less than this share of its allowance (here
 /// 5%) is left.
@@ -80,7 +80,8 @@ fn precise(part: &Expr, condition: &Expr, scope: &Scope) -> Option<String> {
     };
     let value = scope.value(exact).number()?;
     let usual = scope.value(part).number()?;
-    // A text shows at most two decimals, and none from a thousand up.
+    // By default a number is shown with at most two decimals, and with none from a thousand up.
+    // Keep that format if it does not change the verdict.
     if agrees(rounded(usual, if usual < 1_000.0 { 2 } else { 0 })) {
         return None;
     }

@@ -27,7 +27,7 @@ pub(crate) struct Measured {
     pub score: Score,
     /// The feedback from the goal's `won` or `lost` text.
     pub remark: String,
-    /// The heading of a failure that is a step in the right direction.
+    /// A heading that replaces the usual one for a failure, if the design has part of the answer.
     pub credit: Option<String>,
     pub flaw: Option<String>,
 }

@@ -44,9 +44,11 @@ pub struct Report {
     pub heading: String,
     /// Whether the design has lost, but the heading gives credit for a step in the right direction.
     pub is_closer: bool,
-    /// The promise or rule that was broken, and why; after a win, the goal's `won`.
+    /// The promise or rule that was broken, and why. After a win, it is the author's text for
+    /// winning (the goal's `won`).
     pub sentence: String,
-    /// After a broken promise, the goal's `lost`; otherwise empty.
+    /// After a broken promise, the author's advice for that failure (from the goal's `lost`);
+    /// otherwise empty.
     pub advice: String,
     /// The status of each promise: `Met` in all runs, `Missed`, `Holding` in the runs so far, or
     /// else `Open`. Each shows its figure from the run that failed, or else from the run that came
@@ -69,8 +71,9 @@ pub struct Report {
 /// A run that is worth watching.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replay {
-    /// The run, with its cursor shortly before the problem begins. A scenario's settings are
-    /// parameters beside `design`, which is the learner's own.
+    /// The run, with its cursor shortly before the problem begins. Its `design` parameter is the
+    /// learner's design unchanged, and any settings that a scenario overrides are separate
+    /// parameters.
     pub run: Run,
     /// When the problem is clearly visible; after a win, the end.
     pub moment: Time,

@@ -1,6 +1,7 @@
 //! The rules that a design must follow. Whatever the terms do not allow is refused.
 //!
-//! An edit is offered only if trying it succeeds, so the page and the test cannot disagree.
+//! The page offers an edit only if applying it passes these same rules, so the page and the test
+//! cannot disagree about what is allowed.
 
 mod omissions;
 mod physics;
@@ -113,8 +114,9 @@ impl Rules {
             .is_some_and(|selector| selector.selects(&self.starter, design, item))
     }
 
-    /// Whether a selector applies to one of an item's settings. `any` covers only the settings of
-    /// the first file format, or an older brief would silently allow the newer ones.
+    /// Whether a selector applies to one of an item's settings. `any` covers only the settings that
+    /// the first version of the design file format had. Otherwise a brief written then would
+    /// silently allow every setting that has been added since.
     fn covers(&self, selector: &str, design: &Design, item: Item, setting: &str) -> bool {
         self.selects(selector, design, item)
             && (selector.trim() != "any" || design.is_basic(item, setting))

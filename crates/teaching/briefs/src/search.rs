@@ -40,8 +40,8 @@ const STORM_EVENTS: u64 = 5_000_000;
 /// How many drills are returned in one batch. A drill is a planned run in which a whole zone, part
 /// or provider fails.
 const DRILL_BATCH: usize = 4;
-/// A design that fits this file format gets no drills, so that the verdicts on older designs never
-/// change.
+/// A design that needs no newer version of the design file format than this gets no drills, so that
+/// the verdicts on older designs never change.
 const FORMAT_WITHOUT_DRILLS: u32 = 6;
 
 /// Limits that the user has chosen in place of the search's own.

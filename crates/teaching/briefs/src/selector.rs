@@ -122,8 +122,9 @@ impl Selector {
     pub fn selects(self, starter: &Design, design: &Design, item: Item) -> bool {
         match (self, item) {
             (Self::Parts(parts), Item::Part(part)) => parts.contain(starter, design, part),
-            // In a brief written for format 6, such a selector means only the direct connection,
-            // not its hops.
+            // A selector such as `Shop -> A` also matches each hop of that call, if the learner has
+            // inserted parts into it. But if the starter design is in file format 6 or older, it
+            // matches only the direct connection.
             (
                 Self::Connections(Parts::Starter(from), Parts::Starter(to)),
                 Item::Connection(index),

@@ -9,8 +9,9 @@ use faultline_goals::expr::{Expr, Template};
 use faultline_sim::{Span, Time};
 use serde::{Deserialize, Serialize};
 
-/// The names that a brief's expressions may use: the scenario's name, and the [`Harm::name`],
-/// target, kind of target and role (`primary` or `replica`) of the searched fault. Each may be empty.
+/// The variables that a brief's expressions may use. The first is the scenario's name. The others
+/// describe the fault that the test chose to inject in this run: its [`Harm::name`], its target,
+/// the kind of target and the target's role (`primary` or `replica`). Each may be empty.
 pub const VARIABLES: [&str; 5] = ["scenario", "fault", "target", "target_kind", "target_role"];
 
 /// A brief's allowed changes, its faults and its conditions for winning. The goal's run is the
@@ -37,7 +38,8 @@ pub struct Terms {
     pub events: Vec<Event>,
     /// Further runs, each made with every seed.
     pub scenarios: Vec<Scenario>,
-    /// The faults among which the test searches.
+    /// The faults that the test may inject. It tries them on different targets and at different
+    /// times, looking for a run that breaks a promise.
     pub faults: Vec<Threat>,
     /// Whether two of those may strike in one run.
     pub two_faults: bool,
@@ -112,7 +114,7 @@ pub enum Harm {
     PowerCutZone,
 }
 
-/// How much a searched fault strikes at once.
+/// How much of a design one injected fault affects.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Extent {
     /// One machine.

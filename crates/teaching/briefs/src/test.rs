@@ -37,7 +37,8 @@ pub struct Test {
     standard_runs: usize,
     /// The events that the standard runs took, once they have all passed.
     standard_events: Option<u64>,
-    /// The finished runs without a searched fault, from which the others fork.
+    /// The finished runs in which the test injected no fault. A run with a fault starts as a copy
+    /// of one of these, rewound to the time of the fault.
     plain: Vec<(Trial, Lab)>,
     passed: Vec<Measured>,
     running: Option<(Trial, Lab)>,
@@ -252,8 +253,8 @@ impl Test {
                 }
             }
         }
-        // Add only as many extra runs as the event limit can afford, so that they cannot get a
-        // design refused.
+        // A test that exceeds its event limit refuses the design. Add only as many extra runs as
+        // fit within the limit, so that they cannot cause that.
         let generous_run = 2 * self.spent.test / self.standard_runs as u64;
         let affordable = self.allowed.test.saturating_sub(self.spent.test) / generous_run.max(1);
         extra.truncate(usize::try_from(affordable).unwrap_or(usize::MAX));

@@ -13,7 +13,8 @@ use crate::announcement::seconds;
 use crate::terms::{Event, Scenario, Threat};
 use crate::victim::{Victim, commands};
 
-/// A fault's time is rounded to the first of these units at which it still breaks the promise.
+/// To simplify a failing run, its fault's time is rounded to the first of these units at which the
+/// fault still breaks the promise.
 const ROUNDING_UNITS: [Span; 3] = [
     Span::from_secs(1),
     Span::from_millis(100),

@@ -17,8 +17,9 @@ pub struct Caption {
 pub struct StepCaptions {
     /// The step's id.
     pub step: String,
-    /// The id of the step that originally followed. If an edit puts another step there, this step
-    /// plays something else than the captions describe.
+    /// The id of the step that followed this one when the captions were written. If a course's
+    /// edits put another step there, the button plays something different, and the captions no
+    /// longer apply.
     pub next: String,
     /// The captions, in time order.
     pub captions: Vec<Caption>,

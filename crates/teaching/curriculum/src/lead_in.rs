@@ -18,7 +18,8 @@ pub struct OpeningText {
 impl OpeningText {
     /// Splits the narration after `set_up_sentences`; none if no text or options need holding back.
     pub fn of(lesson: &Lesson, set_up_sentences: usize) -> Option<Self> {
-        // An exercise sets a task, which holds whatever is on the stage.
+        // An exercise's narration sets a task rather than describing the run, so none of it needs
+        // holding back.
         let step = lesson.steps.first().filter(|step| !step.by_code)?;
         let all = sentences::split(&step.say);
         let (set_up, result) = all.split_at(set_up_sentences.min(all.len()));

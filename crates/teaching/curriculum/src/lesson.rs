@@ -77,8 +77,9 @@ pub struct Lesson {
     /// The names and definitions of the terms that it teaches or links to.
     #[serde(default)]
     pub terms: Vec<Term>,
-    /// Strings that identify the hand-outs that this lesson is about: program names such as
-    /// "client.py", and address prefixes such as "localhost:700".
+    /// Text that a learner who follows a workshop guide may type in the terminal, which then
+    /// recommends or opens this lesson: program names such as "client.py", and address prefixes
+    /// such as "localhost:700".
     pub hand_outs: Vec<String>,
     /// How long it takes, minutes.
     pub minutes: u32,
@@ -332,7 +333,8 @@ impl Lesson {
         }
     }
 
-    /// Whether the learner writes a program in it, or a story shows one.
+    /// Whether the lesson has an exercise, or was built from a shared story whose opening run has a
+    /// program.
     pub fn is_written(&self) -> bool {
         self.steps.iter().any(|step| step.by_code)
             || self.story.is_some() && !self.opening.code.is_empty()

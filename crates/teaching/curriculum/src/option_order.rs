@@ -35,14 +35,15 @@ impl OptionOrder {
         Self(lesson.steps.iter_mut().map(arrange).collect())
     }
 
-    /// The written index of the option that a step shows at a place.
+    /// For the option that a step shows at position `place`, its index in the order in which the
+    /// author wrote the options.
     #[doc(hidden)]
     pub fn written(&self, step: usize, place: usize) -> usize {
         let index = self.0.get(step).and_then(|order| order.get(place));
         index.copied().unwrap_or(place)
     }
 
-    /// The place at which a step shows the option with a written index.
+    /// The position at which a step shows the option that the author wrote at `index`.
     #[doc(hidden)]
     pub fn shown(&self, step: usize, index: usize) -> usize {
         self.0

@@ -1,4 +1,5 @@
-//! The short ways through a course: its paths, and where a lesson can be left early.
+//! The short ways through a course: its paths, which are selections of lessons, and the point at
+//! which each lesson's optional "Go deeper" part begins.
 //!
 //! These are kept beside the course, because the released `Course` and `Step` cannot gain fields.
 
@@ -14,7 +15,8 @@ pub const WHOLE_COURSE: &str = "all";
 pub struct Roadmap {
     /// The paths. A new learner starts on the first.
     pub paths: Vec<Path>,
-    /// Teaching plans: paths that a learner is on only by choosing them.
+    /// Teaching plans. They are like `paths`, but a learner is never put on one by default, only by
+    /// choosing it.
     pub plans: Vec<Path>,
     /// By slug, for the lessons that have a "Go deeper" part.
     pub main_parts: Vec<(String, MainPart)>,

@@ -6,7 +6,8 @@
 
 use crate::{Inline, direction, plain};
 
-/// Separates the parts of a narration whose author has set its question apart.
+/// Separates the parts of a narration that was written in pieces, such as a statement and a
+/// question. It is always a sentence boundary.
 pub const PART_BREAK: char = '\n';
 
 const QUESTION_MARKS: [char; 4] = ['?', '？', '؟', '\u{37e}'];
@@ -80,9 +81,10 @@ pub fn is_question(sentence: &[Inline]) -> bool {
     text.ends_with(QUESTION_MARKS)
 }
 
-/// A narration's question: its sentences that end in a question mark or, if none does, the last one.
-/// The others describe the stage before the answer, so they are untrue beside a vote's result.
-/// In a narration with [parts](PART_BREAK), each of those counts as one sentence.
+/// A narration's question: its sentences that end in a question mark or, if none does, the last
+/// one. The other sentences are left out because they describe the run before the step plays. The
+/// question is still shown afterwards, such as beside the results of a class vote, when they would
+/// be out of date. In a narration with [parts](PART_BREAK), each part counts as one sentence.
 pub fn question(narration: &[Inline]) -> Vec<Inline> {
     let has_parts = text_without_code(narration).contains(PART_BREAK);
     let mut question_text = Vec::new();
@@ -182,7 +184,8 @@ fn is_abbreviated(text: &str, after: &str) -> bool {
     let is_word = word.chars().all(char::is_alphabetic);
     let is_short = |part: &str| part.chars().count() <= 2 && part.chars().all(char::is_alphabetic);
     let is_before_number = next.starts_with(char::is_numeric) && !next.contains(char::is_uppercase);
-    // Such as the German "bzgl.", but not a unit such as "rps".
+    // A lower-case word without vowels is taken for a contraction, such as the German "bzgl.".
+    // After a number it is a unit instead, such as "rps".
     let is_contraction = word.len() > 2
         && word
             .chars()
@@ -213,7 +216,8 @@ fn is_abbreviated(text: &str, after: &str) -> bool {
             && !is_listed(NOUNS_BEFORE_NAMES, previous)
             && !is_listed(SENTENCE_OPENERS, next)
     } else {
-        // Such as "د." for a doctor, but not the unit in "5 s."
+        // A single letter of a script without capitals is an abbreviation, such as the Arabic "د."
+        // for "Dr.", unless it follows a number as a unit does.
         word.starts_with(is_caseless) && !previous.ends_with(char::is_numeric)
     }
 }

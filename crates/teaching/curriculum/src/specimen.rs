@@ -63,7 +63,9 @@ impl Suite {
             ),
             ("the previous exercise's solution", earlier),
         ] {
-            // Two exercises may share a solution, with an example loaded between them.
+            // Skip a program that is listed already. In particular, the previous exercise may have
+            // the same solution as this one, with an example loaded in between, and that solution
+            // must not be required to fail.
             if !code.is_empty() && all.iter().all(|known| known.code != code) {
                 all.push(specimen(name, code, Role::Start));
             }

@@ -191,9 +191,10 @@ pub struct Scenario {
     /// The seed of its only run, for a schedule that needs exact timing.
     #[serde(default)]
     pub seed: Option<u64>,
-    /// Lists that every run shuffles. `{name}` stands for the first entry and `{name.2}` for the
-    /// second, in commands and parameters. Those named `explore.*` hold the limits from which an
-    /// exploration draws its runs.
+    /// Named lists of values, which each run shuffles in order to make random choices. In commands
+    /// and parameters, `{name}` stands for the first entry after shuffling and `{name.2}` for the
+    /// second. Lists named `explore.*` instead hold the limits from which an exploration draws its
+    /// runs.
     #[serde(default)]
     pub pick: BTreeMap<String, Vec<Value>>,
     /// The scenario's events.

@@ -55,8 +55,9 @@ impl Assembly {
         assembly
     }
 
-    /// Like [`Self::new`], without the solutions. Finding them takes running the course's programs
-    /// through its tests.
+    /// Like [`Self::new`], but leaves out the exercises' solutions. Any of the course's programs
+    /// that passes an exercise's tests counts as a solution, so this needs `runner` to run those
+    /// tests.
     pub fn without_solutions(
         selection: &Selection,
         mut course: Course,
@@ -86,11 +87,14 @@ impl Assembly {
         assembly
     }
 
-    /// Adds what the page's editor needs of the edited lessons in `full_course`.
+    /// For each lesson in `full_course` that the course has edited, adds the unedited lesson's
+    /// files and the edits, which the page's lesson editor needs.
     fn add_originals(&mut self, full_course: &Course, unedited: &Self) {
         let file = |name: &str| unedited.files.get(&format!("{COURSE}/{name}")).cloned();
         for (lesson, published) in full_course.lessons.iter().zip(&self.course.lessons) {
-            // Edits that reword hints are withheld too, since a hint may quote a solution.
+            // Publish a lesson's edits only if nothing was withheld from the lesson. On a site
+            // without solutions they must not reword hints either, since a hint may quote a
+            // solution.
             let is_publishable = |edits: &Edits| {
                 lesson == published && !(self.withheld.is_some() && edits.rewords_hints())
             };

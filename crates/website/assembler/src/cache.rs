@@ -1,8 +1,9 @@
 //! A cache of tapes, stills, illustrations and test results. The key of each entry is a hash of all
 //! its inputs.
 //!
-//! A finished site lists its files' keys, so they can be reused. The release archive has such a
-//! site, and a prepared cache with the rest.
+//! A finished site lists the cache key of each generated file, so a later build can reuse those
+//! files. The release archive contains such a site, and a prepared cache with the entries that are
+//! not files of the site.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -41,8 +41,8 @@ impl SiteFile {
     }
 }
 
-/// A maker for one site. To record a stand-in program, it runs the original that the stand-in
-/// replaces.
+/// A `Maker` for one site. If the site withholds solutions, each is replaced by a placeholder
+/// program (a *stand-in*). When asked to record a stand-in, this runs the original program instead.
 pub(crate) struct Recorder<'a> {
     pub maker: Maker<'a>,
     /// None if the site has its solutions.
@@ -93,8 +93,9 @@ impl Recorder<'_> {
             article.illustration_inputs(sources),
         );
         let inputs = cache::key(&(text, lesson, inputs, self.originals));
-        // Finished pages are found only if the cache has adopted a site. Otherwise they are quick
-        // to rewrite from cached illustrations.
+        // The finished pages are never put in the cache, so they are found only if it has taken
+        // them from an earlier site (`Cache::adopt`). Otherwise they are quick to rewrite from
+        // cached illustrations.
         self.cached(&inputs, &[page, figures]).unwrap_or_else(|| {
             let files = edition.files(&self.illustrated(article, sources, lesson));
             files.map(|file| SiteFile::new(&inputs, file)).into()
@@ -150,8 +151,9 @@ impl Recorder<'_> {
     }
 }
 
-/// Whether the registered system still has the lesson's protocol. Figures look it up by name, and a
-/// preview may since have registered an edited version under that name.
+/// Whether the system registered under the lesson's system name still has the lesson's
+/// `protocol.py`. Figures look the system up by name, and a preview may since have registered an
+/// edited version. Anything drawn with that version must not be cached for this lesson.
 fn has_its_protocol(lesson: &Lesson) -> bool {
     let system = faultline_systems::find(&lesson.opening.system);
     system.is_some_and(|system| system.source() == lesson.protocol())

@@ -1,10 +1,12 @@
 //! Static pictures of a lesson's opening step: stills, which `static/page/still.js` shows until the
 //! page is live, and a card for link previews in chats.
 //!
-//! A calm still shows the step's result, for a reader who waits for the program or wants less
-//! motion. The other still shows the lead-in's first frame, so that the run simply begins to move.
-//! Neither uses the page's state machine, because every edit to that would then invalidate the
-//! cache of tapes. Instead, a browser test compares a still with the live page.
+//! There are two kinds of still. The *calm* one shows the step's result, for a reader who is
+//! waiting for the page's WebAssembly to load or who prefers reduced motion. The other shows the
+//! first frame of the lead-in (the playback before the first step), so that the picture simply
+//! begins to move when the page is live. Neither is drawn with the page's state machine: cache keys
+//! include a hash of this crate's dependencies, so every edit to the page would then invalidate the
+//! cached tapes. Instead, a browser test compares a still with the live page.
 
 mod card;
 mod drawing;

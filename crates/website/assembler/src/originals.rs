@@ -1,6 +1,7 @@
 //! The originals of the lessons that a course has edited.
 //!
-//! The page's editor, and a link to a copy, apply their edits to the lesson as its author wrote it.
+//! The page's lesson editor, and a link to an edited copy of a lesson, both apply their edits to
+//! the lesson as its author wrote it. So the site must publish that version too.
 //!
 //! | file | what is in it |
 //! | --- | --- |

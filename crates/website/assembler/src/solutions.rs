@@ -1,8 +1,9 @@
 //! `--no-solutions`: takes the solutions out of a course.
 //!
-//! A lesson's text describes the runs of its scripted programs, so one that gives a solution away
-//! cannot simply be dropped. It is replaced by a stand-in, whose tapes are recorded with the
-//! original: the stage plays as before, and the source is in no file.
+//! A lesson's text describes the runs of the programs that its steps load, so a program that gives
+//! a solution away cannot simply be dropped. It is replaced by a placeholder program, a *stand-in*,
+//! whose tapes are recorded by running the original. The stage then plays as before, but the
+//! original's source is in no published file.
 
 mod debriefs;
 mod exercise;
@@ -102,8 +103,9 @@ impl<'a> Filter<'a> {
             if lesson.has_protocol && program == lesson.opening.code {
                 return true;
             }
-            // A program that the steps use is published anyway, so do not drop it merely for
-            // passing tests.
+            // A program that the steps also use has been checked already by `scripted_programs`. If
+            // it is still there it is published anyway, so do not drop it here merely for passing
+            // tests.
             let is_scripted = program == lesson.opening.code
                 || lesson.steps.iter().any(|step| step.action.code == program);
             let solved = self.exercise_copied_in(program);
@@ -128,7 +130,8 @@ impl<'a> Filter<'a> {
         let protocol = lesson.protocol().to_owned();
         let exercises = (0..lesson.steps.len()).filter(|index| lesson.steps[*index].by_code);
         let mut starts: Vec<_> = exercises.map(|index| lesson.moment(index).code).collect();
-        // A protocol is what its lesson is about, so it always stays.
+        // In a protocol lesson the opening program is `protocol.py`, the subject of the lesson, so
+        // it always stays. Check the exercise's separate starter instead.
         let starter = match &mut lesson.code {
             Some(code) if lesson.has_protocol => &mut code.starter,
             _ => &mut lesson.opening.code,
@@ -253,7 +256,9 @@ impl<'a> Filter<'a> {
                 }
             }
         });
-        // A task that dictates the line to write makes no sense without it.
+        // An exercise's own narration may dictate the line to write, and would make no sense
+        // without it. So set those narrations aside while quoted solutions are removed, and restore
+        // them afterwards.
         let steps = lesson.steps.iter().enumerate();
         let tasks =
             steps.filter(|(_, step)| lesson_exercises().any(|exercise| exercise.step == step.id));

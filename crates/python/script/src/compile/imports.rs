@@ -10,7 +10,8 @@ use rustpython_compiler::ast::{self, Identifier, Mod, Stmt};
 use super::demo;
 use crate::vm::import::{DEFERRED, DENIED, PROGRAMS_SYS, is_available};
 
-/// Modules that pasted programs tend to import for their demos and tests alone.
+/// Modules that programs pasted from elsewhere tend to import only for their tests or their *demo*,
+/// which is the code under `if __name__ == "__main__":`.
 const DEMO_ONLY_MODULES: &str = "argparse csv datetime doctest io matplotlib os pathlib pytest statistics timeit traceback unittest";
 
 /// Returns a predicate for the modules whose import is *deferred*: it fails only when the imported

@@ -50,7 +50,8 @@ impl Transformer for Instrument {
                 let check = statement(entry(it.name.range));
                 it.body.insert(usize::from(has_docstring), check);
             }
-            // Once a limit is exceeded every check fails, so no handler can carry on.
+            // Begin each `except` and `finally` block with a check. Once a limit is exceeded every
+            // check fails, so a program cannot catch that error and carry on.
             Stmt::Try(it) => {
                 for ast::ExceptHandler::ExceptHandler(handler) in &mut it.handlers {
                     let check = statement(step(keyword(handler.range, "except")));
@@ -165,8 +166,8 @@ pub fn or(first: Expr, second: Expr) -> Expr {
     })
 }
 
-/// Whether a product could be a large integer. It cannot if an operand is a literal of another
-/// type, such as a float or a list.
+/// Whether a product could be a large integer, and so needs a size check. It cannot if an operand
+/// is a literal of another type, such as a float or a list.
 fn can_square(left: &Expr, right: &Expr) -> bool {
     let is_other = |expr: &Expr| match expr {
         Expr::NumberLiteral(number) => !number.value.is_int(),

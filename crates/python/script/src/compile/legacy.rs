@@ -170,7 +170,8 @@ impl Visitor<'_> for Survey<'_> {
                         .push((name.id.to_string(), kind, it.value.range()));
                 }
             }
-            // A view is copied, because Starlark programs delete keys while they loop over it.
+            // Only an iterator stays lazy in a `for`. A dict view such as `d.keys()` is copied to a
+            // list, because Starlark programs delete keys while they loop over it.
             Stmt::For(it) => {
                 self.has_python_feature |= !it.orelse.is_empty();
                 if lazy_kind(&it.iter, self.names) == Some(Lazy::Iterator) {
@@ -199,7 +200,8 @@ impl Visitor<'_> for Survey<'_> {
             Expr::Compare(it) => self.compare(it),
             Expr::BinOp(it) => {
                 self.has_python_feature |= it.op == Operator::Pow;
-                // Views have set operations.
+                // Leave the operands lazy, because dict views support set operators such as `&` and
+                // `-`, which lists do not.
                 if !matches!(it.op, Operator::Add | Operator::Mult) {
                     self.lazy.extend([it.left.range(), it.right.range()]);
                 }

@@ -16,9 +16,11 @@ pub struct Names {
     pub global: Vec<(String, TextRange)>,
     pub bound: BTreeSet<String>,
     read: Vec<(String, TextRange)>,
-    /// The modules that it imports, except those whose import is deferred.
+    /// The modules that the program imports, except those whose import is deferred, meaning that it
+    /// fails only when an imported name is used.
     pub imports: Vec<(String, TextRange)>,
-    /// Where the blocks of its [demo](super::demo) are.
+    /// The source ranges of the program's [demo](super::demo): its `if __name__ == "__main__":`
+    /// blocks.
     pub demo: Vec<TextRange>,
     /// Whether the program may bind names that static analysis cannot see, or expects some to be
     /// missing.

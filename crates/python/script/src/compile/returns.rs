@@ -46,7 +46,8 @@ pub fn function_name<'a>(top_level: impl DoubleEndedIterator<Item = &'a Stmt>) -
     alias.map_or(HASH, |name| name.id.as_str())
 }
 
-/// Notes that a marker has run. A program can write one itself, so the index may be any number.
+/// Records that the `return` with this index has run. A program can write `...[x::n]` itself, so
+/// the index may be any number.
 pub fn reach(index: u64) {
     LATEST.set(index.try_into().ok());
 }

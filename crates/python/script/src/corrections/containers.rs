@@ -20,7 +20,8 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
 }
 
 fn correct_deque(deque: &'static Py<PyType>, vm: &VirtualMachine) {
-    // A full deque drops an item before it adds one, which leaves one too many if `maxlen` is 0.
+    // When a deque is full, RustPython drops an item and then adds the new one. If `maxlen` is 0
+    // there is nothing to drop, so the deque would wrongly end up with one item.
     for name in ["append", "appendleft"] {
         let maxlen = vm.ctx.intern_str("maxlen");
         wrap_method(deque, name, vm, move |original, args, vm| {
@@ -34,8 +35,8 @@ fn correct_deque(deque: &'static Py<PyType>, vm: &VirtualMachine) {
             original.call(args, vm)
         });
     }
-    // For a subclass of `deque`, these must return an instance of the subclass. A plain deque does
-    // not use these methods.
+    // For a subclass of `deque`, `+` and `*` must return an instance of the subclass. The operators
+    // of a plain deque do not go through these methods.
     for name in ["__add__", "__mul__", "__rmul__"] {
         wrap_method(deque, name, vm, move |original, args, vm| {
             let class = args.args.first().map(|items| items.class().to_owned());
@@ -52,8 +53,9 @@ fn correct_deque(deque: &'static Py<PyType>, vm: &VirtualMachine) {
     wrap_method(deque, "remove", vm, |original, args, vm| {
         original.call(args, vm).map(|_removed| vm.ctx.none())
     });
-    // A loop over a deque must notice a mutation exactly when these methods add something. `rotate`
-    // is used to mark the deque as mutated, which it does even for zero places.
+    // In CPython, a loop over a deque raises an error if `extend` or `extendleft` adds something
+    // meanwhile, but not if it adds nothing. To match that, call `rotate(0)` when there are items
+    // to add: it moves nothing, but marks the deque as mutated.
     for name in ["extend", "extendleft"] {
         let rotate = deque.get_attr(vm.ctx.intern_str("rotate"));
         wrap_method(deque, name, vm, move |original, args, vm| {

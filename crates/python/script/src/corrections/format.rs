@@ -31,7 +31,9 @@ pub fn install(vm: &VirtualMachine) {
 }
 
 fn correct_float_repr(vm: &VirtualMachine) {
-    /// Only a representation of at least this length can have a tie in its last digit.
+    /// Two equally short decimals can be equally near to a float, and `repr` must then choose the
+    /// one with an even last digit. Only a representation of at least this length can have such a
+    /// tie.
     const MIN_TIE_CHARS: usize = 16;
     fn corrected(value: &PyObject, repr_text: PyStrRef, vm: &VirtualMachine) -> PyResult<PyStrRef> {
         match value.downcast_ref::<PyFloat>() {

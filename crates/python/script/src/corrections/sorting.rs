@@ -16,7 +16,8 @@ use crate::vm::patch::wrap_method;
 
 /// Fewer items than this are sorted by insertion.
 const INSERTION_SORT_LIMIT: usize = 64;
-/// Comparing numbers costs no steps, so the clock is checked before merging this many items.
+/// The wall clock is checked before a merge of at least this many items. Comparing numbers costs no
+/// steps, so a long sort would otherwise never notice the time limit.
 const TIMED_MERGE_ITEMS: usize = 4096;
 
 pub fn install(vm: &VirtualMachine) -> PyResult<()> {

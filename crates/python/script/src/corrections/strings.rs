@@ -34,7 +34,8 @@ pub fn install(vm: &VirtualMachine) {
     correct("translate", vm, translate);
     correct("zfill", vm, zfill);
     for class in [vm.ctx.types.bytes_type, vm.ctx.types.bytearray_type] {
-        // RustPython overlooks the vertical tab here, but not when it strips.
+        // RustPython's `isspace` does not count the vertical tab as whitespace, but its `strip`
+        // does, so test whether stripping leaves nothing.
         wrap_method(class, "isspace", vm, |_, args, vm| {
             let bytes: PyObjectRef = args.bind(vm)?;
             let rest = vm.call_method(&bytes, "strip", ())?;
@@ -134,7 +135,8 @@ fn correct_slices(vm: &VirtualMachine) {
     });
 }
 
-/// RustPython escapes every character that is newer than its tables, such as many emoji.
+/// Corrects `repr` of a string. RustPython escapes every character that is newer than its Unicode
+/// tables, such as many emoji.
 fn correct_repr(vm: &VirtualMachine) {
     correct("__repr__", vm, |call| {
         call.bind([])?;

@@ -1,5 +1,6 @@
-//! An error with candidate advice. Each piece of advice is verified by running a copy of the
-//! program that follows it.
+//! An error with candidate advice about the *slips* (common coding mistakes) that may have caused
+//! it. Each piece of advice is verified by running a *repair*: a copy of the program that follows
+//! it.
 
 use faultline_run::slip::{Slip, with_stop};
 use faultline_run::{ErrorCause, ProgramError};
@@ -44,7 +45,8 @@ pub struct Clues {
 pub struct Advised {
     /// The likeliest first.
     candidates: Vec<(CodeError, Repair)>,
-    /// The error without advice that needs trying. It says only what the error itself proves.
+    /// The error to report if no candidate's repair works. It has only advice that the error itself
+    /// proves.
     fallback: CodeError,
 }
 
@@ -77,8 +79,9 @@ impl Advised {
         likeliest.map_or(&self.fallback, |(error, _)| error).clone()
     }
 
-    /// The error with the first advice whose repair works, and that advice's slip. `run` gives the
-    /// error of a program, in the circumstances in which the original failed.
+    /// The error with the first advice whose repair works, and that advice's slip. `run` runs a
+    /// repaired program in the circumstances in which the original failed, and returns its error,
+    /// if any.
     pub fn tried(
         self,
         mut run: impl FnMut(&str) -> Option<(ProgramError, ErrorCause)>,

@@ -24,8 +24,9 @@ const NAME_CHARS_MAX: usize = 40;
 /// Calls kept at each end of a long traceback.
 const CALLS_AT_EACH_END: usize = 5;
 
-/// Advice for an exception whose message contains all of these `|`-separated parts. No run tries it,
-/// so it must hold for every program that can raise that exception.
+/// Advice for an exception whose message contains all of these `|`-separated parts. This advice is
+/// never verified by running a repaired program, so it must hold for every program that can raise
+/// that exception.
 const HINTS: &[(&str, &str)] = &[
     (
         "'await' expression",
@@ -125,7 +126,9 @@ pub const NEVER_AWAITED: &str = "() is async but was never awaited: write await 
 
 /// The error for a limit that was exceeded while `function` ran.
 pub fn tripped(code: &Code, function: &str, trip: Trip) -> CodeError {
-    // A coroutine in a variable is dropped only after its caller has returned, so no frame shows it.
+    // A coroutine that was never awaited is reported when it is dropped. If a variable held it,
+    // that happens after its caller has returned and no frame shows the call, so find the call in
+    // the source instead.
     if trip.frames.is_empty()
         && let Some(name) = &trip.unawaited
         && let Some(place) = unawaited_call(code.text.as_str(), name)
@@ -290,8 +293,9 @@ fn name_hint(name: &str, place: TextRange, code: &Code) -> String {
     let builtins = builtins::names();
     let scope = Scope::at(place, &code.text);
     let rest = code.text.split_at(place.end()).1;
-    // Filter out unlikely suggestions: `node.id` needs an object rather than the class `Node`, and
-    // `totals` is unlikely to mean the function `locals`.
+    // Filter out unlikely "Did you mean" suggestions. For an unknown `node` in `node.id`, do not
+    // suggest the class `Node`. Suggest a lower-case built-in only for a call, so that `totals`
+    // does not get `locals`.
     let visible = (code.names.bound.iter())
         .filter(|known| code.defines(known) || scope.has(known))
         .filter(|known| *known != "Node" || !rest.starts_with('.'));
@@ -338,7 +342,8 @@ fn unbound_hint(name: &str, place: TextRange, code: &Code) -> String {
     if code.defines(name) {
         return format!("To change the outer variable, write global {name} first");
     }
-    // A name that is read elsewhere too is hardly a misspelling.
+    // Suggest another spelling only if this name is never read, apart from in an update such as
+    // `+=`. A name that is also read elsewhere is unlikely to be a misspelling.
     let others = code
         .names
         .bound

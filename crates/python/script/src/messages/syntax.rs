@@ -10,7 +10,8 @@ use super::foreign;
 use crate::error::{CodeError, Kind};
 use crate::text::{Text, span};
 
-/// Habits from other languages, each with a replacement that must parse, and the advice.
+/// Syntax from other languages. Each entry has the foreign text, a replacement and the advice. The
+/// advice is given only if the line parses with the replacement.
 const HABITS: [(&str, &str, &str); 10] = [
     ("=<", "<=", "Python has no =<: write <="),
     (
@@ -188,7 +189,8 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
     {
         return Some((*advice).to_owned());
     }
-    // If the parser got past the //, it is a division that continues the line above.
+    // Take a leading `//` for a comment only if the error is at the `//` itself. If the parser got
+    // past it, it is a floor division that continues the line above.
     if before.trim().is_empty()
         && after.trim_start().starts_with("//")
         && !matches!(error.error, ParseErrorType::UnexpectedIndentation)

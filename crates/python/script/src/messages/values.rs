@@ -12,7 +12,8 @@ use rustpython_vm::{AsObject as _, PyObject, PyObjectRef, VirtualMachine};
 use crate::text::Text;
 use crate::trace::{frames, objects};
 
-/// Each expression is evaluated from its leaves, so a longer line is only read in part.
+/// The most expressions that are collected from the failing lines. Each one is evaluated afresh
+/// from its operands, which would be slow for a very long line, so the rest are ignored.
 const EXPRESSIONS_MAX: usize = 100;
 /// Longer code is not repeated in a hint.
 const QUOTED_BYTES_MAX: usize = 60;
@@ -172,8 +173,8 @@ let source_text = self.quote(&lookup.slice)?;
         );
         let divisor = &*division.right;
         let code = self.quote(divisor).filter(|_| !divisor.is_literal_expr())?;
-        // Check the value where possible, since `a /= b / c` reports either division's error at `b
-        // / c`.
+        // Check that the divisor really is 0 where its value can be read. In `a /= b / c`, the
+        // compiler gives the place of `b / c` whichever of the two divisions fails.
         let is_zero =
             (self.integer(divisor)).map_or(self.parts.updated.is_empty(), |value| value == 0);
         (is_division && is_zero).then(|| format!("{code} is 0"))
@@ -191,7 +192,8 @@ let source_text = self.quote(&lookup.slice)?;
         })
     }
 
-    /// The subscripts that may have failed: the one at the error's place, and then any that is set.
+    /// The subscripts that may have raised the error: the one at the error's place, and then any
+    /// that is assigned to, since the compiler records no exact place for those.
     fn lookups(&self) -> impl Iterator<Item = &'a ExprSubscript> {
         let all = || (self.parts.expressions.iter().copied()).filter_map(Expr::as_subscript_expr);
         let read = all().filter(|lookup| lookup.range == self.place);

@@ -39,7 +39,9 @@ fn forgotten_await(program: &Program, function: &StmtFunctionDef) -> Option<Find
         let noun = noun_for(lines.len(), "line");
         advice += &format!(" and on {noun} {}", lines.join(", "));
     }
-    // The system runs a handler or a callback that is async, but a direct call must be spawned.
+    // The repair may have to make this function async. That is enough for a handler or a callback,
+    // which the system runs, but the program's own calls of it must then be wrapped in
+    // `self.spawn`.
     let callers: Vec<_> = (program.statements().filter_map(lone_call))
         .filter(|call| !function.is_async && own_attribute(&call.func) == Some(name))
         .collect();

@@ -224,7 +224,8 @@ fn value_called(program: &Program, call: &ExprCall) -> Option<Finding> {
         _ if program.raised("'module'") => {
             format!("{code} is a module. Call one of its functions, as in {code}.name()")
         }
-        // Without its brackets, a call on a line of its own would do nothing.
+        // Do not advise removing the `()` from a call that is a whole statement, since what
+        // remained would do nothing.
         [] if !program.is_discarded(call) => {
             format!("{code} is a value, not a function: remove the () after it")
         }

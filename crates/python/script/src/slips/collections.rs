@@ -207,7 +207,8 @@ fn wrong_iterable(program: &Program, expression: &Expr) -> Option<Finding> {
         .find(|(_, items)| items.range() == expression.range())?;
     let code = program.quote(expression);
     if program.raised_by_exactly(expression, "'int' object is not iterable") {
-        // A variable that holds a number may have been meant to hold a list.
+        // Suggest `range()` only for a literal or `len(...)`. Any other value that is a number may
+        // have been meant to be a list.
         if !code.starts_with("len(") && !expression.is_number_literal_expr() {
             let advice = format!("{code} is one number, so a loop cannot run over it");
             return Some(
@@ -239,7 +240,8 @@ fn wrong_iterable(program: &Program, expression: &Expr) -> Option<Finding> {
                 .fix(expression, format!("enumerate({code})")),
         );
     }
-    // A key such as "n1" unpacks into two characters, so the error comes later.
+    // A loop such as `for name, count in counts` does not fail at once on a key such as "n1", which
+    // unpacks into two characters. The error then comes where `count` is used.
     let is_split = program.raised("TypeError|'str'|'int'")
         && program
             .reads(program.source(&pair.elts[1]))

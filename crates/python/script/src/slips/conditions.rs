@@ -78,7 +78,8 @@ fn is_unrelated(program: &Program, statement: &Stmt, test: &Expr) -> bool {
             program.node_method(call).is_some() || variable(&call.func) == Some("print")
         });
     };
-    // Other handlers run during a wait, and a function may change anything.
+    // The assigned value could still affect the test: other handlers run during an `await`, and a
+    // called function may change anything.
     let has_effects = |part: &Expr| match part {
         Expr::Call(_) => lookup(part).is_none(),
         _ => part.is_await_expr() || part.is_yield_expr(),
@@ -110,7 +111,8 @@ fn changed_before_test(program: &Program, statement: &Stmt) -> Option<Finding> {
     };
     let is_negated = (branch.test.as_unary_op_expr())
         .is_some_and(|negation| negation.op.is_not() && negation.operand.range() == test.range());
-    // The change belongs in the branch that it now prevents.
+    // Move the earlier statement into the branch that can never run while that statement comes
+    // first. If that branch would be an `else` and there is none, move it below the `if`.
     let otherwise = branch.elif_else_clauses.first();
     let (place, block) = match otherwise.filter(|clause| clause.test.is_none()) {
         _ if is_true == is_negated => ("inside the if", Some(&branch.body)),

@@ -34,7 +34,8 @@ fn missing_return(program: &Program, function: &StmtFunctionDef) -> Option<Findi
     if function.is_async || always_exits(&function.body) && !is_bare {
         return None;
     }
-    // The `None` may have come from a different `return`.
+    // Say nothing if another `return` can give `None`, since that may be where the `None` came
+    // from.
     let has_other_none = (program.statements().filter_map(Stmt::as_return_stmt))
         .filter(|exit| contains(function, exit) && exit.range != last.range())
         .any(|exit| {
@@ -207,7 +208,8 @@ fn unreachable(program: &Program, statement: &Stmt) -> Option<Finding> {
         let line = program.line(statement);
         format!("return ends the function, so line {line} never runs. {remedy}")
     };
-    // A spare return at the end is harmless, unless the first one is the starter's.
+    // If the unreachable statement is another `return`, the first may be left over from the starter
+    // program, so advise removing the first. Otherwise advise moving it down.
     Some(match statement {
         Stmt::Pass(_) => return None,
         Stmt::Return(_) => {
@@ -273,7 +275,8 @@ fn indented_too_far(program: &Program, statement: &Stmt) -> Option<Finding> {
     let (problem, confidence) = match keyword {
         "if" => ("the statement runs in only one branch of the if", Possible),
         _ if !last.is_return_stmt() => return None,
-        // After a try or an if, it may belong deeper rather than further out.
+        // Be certain only if the previous statement is a single line. After a block such as a `try`
+        // or an `if`, the `return` may belong inside that block rather than outside the loop.
         "for"
             if inner.is_none()
                 && !program.source(statement).contains("continue")
@@ -295,7 +298,8 @@ fn indented_too_far(program: &Program, statement: &Stmt) -> Option<Finding> {
         between(previous, last),
         program.new_line(statement),
     );
-    // Moving a line out of an if may only get round a test that is wrong for another reason.
+    // Unindenting the line may pass the tests only because it bypasses a condition that is wrong
+    // for another reason. So withhold the advice if a constant condition passes them too.
     Some(match statement {
         Stmt::If(branch) => finding.unless_passing_with(&*branch.test, &["(True)", "(False)"]),
         _ => finding,

@@ -11,7 +11,8 @@ use super::{Finding, Rule};
 use crate::engine::NO_FUNCTIONS;
 use crate::hashing::NO_HASH;
 
-/// These come before the general rules, which would suggest `ord()`.
+/// These rules come before the general ones in other modules, which would suggest `ord()` for the
+/// same errors.
 pub const RULES: &[Rule] = &[
     Rule::Function(method),
     Rule::Function(other_name),
@@ -24,7 +25,8 @@ pub const RULES: &[Rule] = &[
 /// These come after the general rules, which diagnose a string in a sum more precisely.
 pub const FALLBACKS: &[Rule] = &[Rule::Function(needs_bytes)];
 
-/// The size of a table that leaves a hash all its 32 bits.
+/// The table size to suggest for a hash function that reduces its result modulo one. It is large
+/// enough to keep all 32 bits.
 const FULL_RANGE: &str = "2**32";
 const BYTES_NAMES: &str = "b buf buffer byte data octet";
 const LENGTH_NAMES: &str = "key_len keylen len length";
@@ -34,7 +36,8 @@ const BASE_NAMES: &str = "base multiplier p prime";
 /// the only string.
 const TEXT_FUNCTIONS: &str = "bin chr encode format hex hexdigest join lower ord split str upper";
 
-/// Whether the error is that there is no `hash`, in a program that is not meant as a router.
+/// Whether the error is that there is no `hash` function. A program that mentions `nodes` is
+/// excluded, since it is probably meant to choose a node for each key instead.
 fn lacks_hash(program: &Program) -> bool {
     let is_missing =
         program.raised(NO_HASH) || program.raised(NO_FUNCTIONS) && program.raised("def hash(");
@@ -56,7 +59,8 @@ fn method(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
         .filter(|parameter| parameter.default.is_none())
         .map(|parameter| usual_value(program, parameter.name()));
     let arguments = arguments.collect::<Option<Vec<_>>>()?;
-    // A constructor that is given a size would allocate a table of that size.
+    // If the constructor takes a table size, do not suggest calling it with `2**32`, since it would
+    // allocate a table that large. Advise moving the method out instead.
     if arguments.contains(&FULL_RANGE) {
         let advice = format!(
             "move {} out of its class: write def hash(key): at the margin, and {FULL_RANGE} for the table's size",

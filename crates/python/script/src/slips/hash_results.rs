@@ -21,7 +21,8 @@ pub const RULES: &[Rule] = &[
     Rule::Statement(kept_state),
 ];
 
-/// A larger modulus is more likely part of the algorithm than a number of nodes or buckets.
+/// The largest final modulus that is taken for a number of nodes or buckets. A larger one is more
+/// likely part of the hash algorithm.
 const BUCKETS_MAX: u64 = 20_000;
 const RANDOM_FUNCTIONS: &str =
     "choice getrandbits randbytes randint random randrange sample shuffle";
@@ -99,7 +100,8 @@ fn refused_result(program: &Program, statement: &Stmt) -> Option<Finding> {
     } else {
         return None;
     };
-    // Long code is quoted as an ellipsis, which the learner fills in.
+    // The advice shows long code as "...", but the repaired program needs the real code, so put
+    // that back.
     let repaired = correction.replacen(code, program.source(value), usize::from(code == "..."));
     Some(Finding::cause(value, format!("{remedy}: write return {correction}")).fix(value, repaired))
 }

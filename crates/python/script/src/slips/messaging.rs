@@ -191,8 +191,8 @@ fn bracketed_fields(program: &Program, call: &ExprCall) -> Vec<Finding> {
             _ => return None,
         };
         let mut advice = format!("the {brackets}. {remedy}: write {correction}");
-        // Outside a suite no run confirms the advice, so allow that a one-item collection was
-        // meant.
+        // Outside a test suite, nothing confirms that a single value was meant. So mention the
+        // other possibility too, a collection of one item.
         if is_refused && value.is_set_expr() && items.len() == 1 {
             advice += &format!(", or [{correction}] if you meant a collection");
         }
@@ -343,8 +343,9 @@ fn no_reply(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
             format!("{} never replies to the client: add {usage}", function.name),
         ),
     };
-    // The repair adds an empty reply. That is only partial, but it changes the failure if the
-    // missing reply caused it.
+    // The repair adds a reply without fields, since only the learner knows their values. That may
+    // not pass the tests, but if the missing reply caused the failure, they will at least fail
+    // differently.
     let reply = format!("self.reply({message}){}", program.new_line(first));
     Some(finding.repair(Certain, before(first), reply).partial())
 }
@@ -375,7 +376,8 @@ fn wrong_type(program: &Program, call: &ExprCall) -> Option<Finding> {
     (program.is_discarded(call)).then(|| Finding::at(sent, advice).repair(Likely, call, "pass"))
 }
 
-/// `self.send(msg.dest, ...)`, or a fixed receiver where the program keeps a choice.
+/// `self.send(msg.dest, ...)`, or a hard-coded receiver although the program keeps the chosen node
+/// in an attribute such as `self.gateway`.
 fn wrong_receiver(program: &Program, call: &ExprCall) -> Option<Finding> {
     program.node_method(call).filter(|name| *name == "send")?;
     let to = call.arguments.args.first()?;

@@ -69,7 +69,9 @@ fn unknown_name(program: &Program, expression: &Expr) -> Option<Finding> {
             && contains(function, target)
             && !program.reads(name).any(|read| contains(value, read))
     });
-    // The hint for a misspelling, or for a variable that only one branch sets, is likelier.
+    // If the function sets this variable, or a similarly named one, the likelier cause is a branch
+    // that did not run or a misspelling. Python's error gets a general hint for those, so skip the
+    // rules below.
     if is_set_here
         || !is_member(program, expression, name)
             && nearest(name, locals(program, function)).is_some()

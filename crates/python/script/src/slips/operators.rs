@@ -1,5 +1,6 @@
-//! Finds a single wrong operator or word. The program's structure says nothing about these, so they
-//! are only mentioned if the change makes every test pass, and switching the code off does not.
+//! Finds a single wrong operator or word, such as `<` for `>`. Nothing in the program's structure
+//! shows such a mistake, so it is mentioned only if the swap makes every test pass, while simply
+//! disabling that code does not.
 
 use faultline_run::slip::Confidence::{Likely, Possible};
 use ruff_text_size::{Ranged, TextRange};
@@ -117,8 +118,8 @@ fn wrong_update(program: &Program, statement: &Stmt) -> Option<Finding> {
         Stmt::AugAssign(it) => (&*it.target, &*it.value),
         _ => assignment(statement).filter(|(_, value)| value.is_attribute_expr())?,
     };
-    // Skip a node's counters: counting retries backwards would pass the tests only because their
-    // limit is never reached.
+    // Skip a constant update in a node, such as `self.retries += 1`. Changing it to `-=` could pass
+    // the tests merely because the retry limit is then never reached.
     if value.is_literal_expr() && program.is_in_node(statement) {
         return None;
     }

@@ -274,7 +274,8 @@ fn not_restarted(program: &Program, call: &ExprCall) -> Option<Finding> {
     ))
 }
 
-/// A timer that calls one method, while the one that was written for it is never used.
+/// A timer that is given the wrong callback: the class has a method that nothing calls, which was
+/// probably meant instead.
 fn wrong_callback(program: &Program, call: &ExprCall) -> Vec<Finding> {
     let Some(callback) = timer_kind(call).and(call.arguments.args.get(1)) else {
         return Vec::new();

@@ -193,7 +193,8 @@ fn character_as_number(program: &Program, expression: &Expr) -> Option<Finding> 
         Some("ord") => program.raised_by_exactly(parent?, "ord()"),
         Some("int") => program.raised_by_exactly(parent?, "invalid literal"),
         Some("range") => program.raised_by_exactly(parent?, "'str'"),
-        // A number that is added to the key may be a salt, which needs str().
+        // `key + 1` may be meant to append a salt. That needs `str()` rather than `ord()`, so it is
+        // not this mistake.
         _ if program.is_key(expression)
             && parent
                 .and_then(Expr::as_bin_op_expr)
@@ -244,8 +245,8 @@ fn wrong_result(program: &Program, statement: &Stmt) -> Option<Finding> {
     let value = statement.as_return_stmt()?.value.as_deref()?;
     let function = program.function_around(statement)?;
     let code = program.quote(value);
-    // Only a hash's error says which `return` gave the value, so any other function must have just
-    // one.
+    // Check that this `return` gave the refused value. Only for `hash` does the error say which
+    // `return` ran, so any other function must have just one.
     let is_refused = program.raised_outside("must return")
         && if program.is_hash(function) {
             program.raised_at(value, "")

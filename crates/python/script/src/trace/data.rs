@@ -44,7 +44,8 @@ pub struct RunTrace {
     pub steps: u64,
 }
 
-/// The part of a run whose calls keep their details, if the run is too large to keep them all.
+/// The part of a run to trace in detail. If the trace is too large to keep everything, calls that
+/// are far from both this point and the end lose their events and state.
 #[derive(Clone, Copy, Debug)]
 pub enum Focus {
     /// Around this time.
@@ -84,7 +85,8 @@ pub enum Origin {
     Turn(Turn),
     /// The system called a pure function, such as a hash, on one argument.
     Batch,
-    /// It drives the run: `main()`, or a function that a built-in called back.
+    /// The program is driving the run, that is, issuing its commands and waiting in virtual time.
+    /// This is `main()`, or a function that a built-in called back.
     Driver,
 }
 

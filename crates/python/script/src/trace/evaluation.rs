@@ -172,7 +172,9 @@ impl Tracer {
             }
             ProbeKind::Stored { owner, target } => self.after_store(*owner, target, place, vm),
             ProbeKind::Container => {
-                // The methods of the program's classes have probes of their own.
+                // Watch built-in containers, and objects from the library's `_load` module. An
+                // instance of the program's own class needs no watching, because its methods have
+                // probes of their own.
                 let shape = objects::shape(value, vm);
                 if shape != Shape::Scalar
                     && (shape != Shape::Object
@@ -245,8 +247,8 @@ impl Tracer {
             && meter::steps_left() > FINAL_TRACED_STEPS
             && self.call.has_run(place);
         if self.is_hurried && !self.writes.is_empty() {
-            // Writes are not tracked while hurried, so forget the recorded ones, which may be
-            // overwritten unnoticed.
+            // While `is_hurried` is set, assignments are not traced. A recorded write could then be
+            // overwritten unnoticed and blame the wrong line, so forget them all.
             self.writes = Writes::default();
         }
         self.call.push(place, EventKind::Line);

@@ -1,4 +1,6 @@
-//! Keeps the calls of a run in bounded memory, with details near the focus and the end.
+//! Keeps a trace's calls in bounded memory. Each call has an *outline*, such as its arguments,
+//! lines and effects. When memory is short, the details (events and state) are kept only near the
+//! end of the run and near the *focus*, the moment that the debugger asked about.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::mem;

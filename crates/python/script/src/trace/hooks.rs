@@ -42,7 +42,8 @@ pub(super) fn install<R>(tracer: Tracer, run: impl FnOnce() -> R) -> (R, Tracer)
     let _installed = Installed;
     let result = run();
     let tracer = TRACER.take().expect("traces do not nest");
-    // Put the trace's memory back into the count, since freeing the trace will subtract it.
+    // The trace's memory was left out of the allocator's count, so that the program was not charged
+    // for it. Add it now, since freeing the trace will subtract it.
     memory::adjust(tracer.bytes);
     (result, tracer)
 }
@@ -131,7 +132,8 @@ pub fn callback(realm: &Realm, vm: &VirtualMachine, run: impl FnOnce() -> PyResu
     }
 }
 
-/// The run has reached a time, for which a driver may have been waiting.
+/// Virtual time has advanced to `now`. If a program that drives the run is waiting for that, its
+/// current call in the trace ends here.
 pub fn advance(now: Time) {
     with(|tracer| {
         if now > tracer.now && !tracer.activities.is_empty() {

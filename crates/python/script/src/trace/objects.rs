@@ -10,7 +10,8 @@ use super::Shape;
 use crate::meter;
 use crate::vm::record::Record;
 
-/// Entries that are searched for a key whose hash only the program can compute.
+/// The most dict entries that are scanned for a key. A scan is needed when hashing the key would
+/// run the program's own code.
 const SEARCHED_MAX: usize = 1_000;
 
 /// The key by which a container holds a part.
@@ -150,7 +151,9 @@ fn ordered_entries<'a>(
     value: &'a PyObject,
     vm: &'a VirtualMachine,
 ) -> Option<impl Iterator<Item = (PyObjectRef, PyObjectRef)> + 'a> {
-    /// A preview reads no more entries than this, and should not pay for an index of them all.
+    /// The first entries are looked up one by one, and only the later ones through an index of the
+    /// whole dict. Writing a value in short reads no more than this many, and so avoids building
+    /// the index.
     const PREVIEW_ENTRIES: usize = 32;
 
     let dict = value
@@ -266,7 +269,8 @@ pub fn entry(
         if is_native(dict.class()) {
             return dict.get_item_opt(key, vm);
         }
-        // A subclass may have `__missing__`.
+        // Call `dict.get` itself, because an ordinary lookup on a subclass could run its
+        // `__missing__`.
         let get = vm.ctx.types.dict_type.as_object().get_attr("get", vm)?;
         let found = get.call(
             (dict.to_owned(), key.to_owned(), vm.ctx.not_implemented()),

@@ -10,7 +10,8 @@ use super::{Call, Effect, EffectKind, Event, EventKind, Origin, Place, Print, Te
 /// Events and printed lines that are kept at each end of a call.
 const EVENTS_PER_END: usize = 1_500;
 const PRINTS_PER_END: usize = 250;
-/// Twice what a node may do at once.
+/// The most effects (messages, timers and commands) that are kept of one call. It is twice the
+/// number that a node may issue in one call.
 const EFFECTS_MAX: usize = 2_000;
 const PRINT_BYTES: usize = 2_000;
 

@@ -50,7 +50,8 @@ impl Probes {
 
 pub struct Probe {
     pub place: Place,
-    /// Whether it is in an `async def`, and so may be the first sign that this has resumed.
+    /// Whether the probe is in an `async def`. Reaching such a probe may be the first sign that a
+    /// suspended coroutine has resumed.
     pub is_async: bool,
     pub kind: ProbeKind,
 }

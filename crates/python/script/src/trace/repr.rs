@@ -272,7 +272,8 @@ pub fn exception(error: &PyObject, vm: &VirtualMachine) -> String {
     let reason = error
         .downcast_ref::<PyBaseException>()
         .and_then(|error| error.get_arg(0));
-    // Anything else might lead back to the exception.
+    // Show the exception's argument only if it is a string or an integer. Any other value might
+    // contain the exception, and writing it would recurse for ever.
     let is_simple =
         |reason: &&PyObject| reason.downcastable::<PyStr>() || reason.downcastable::<PyInt>();
     if let Some(reason) = reason.as_deref().filter(is_simple) {

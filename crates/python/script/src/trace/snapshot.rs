@@ -13,8 +13,8 @@ use super::{Change, Shape, Text, Value, repr};
 /// Parts that are kept of one container, and of all the values of a snapshot.
 const ITEMS_MAX: usize = 10_000;
 const PARTS_MAX: usize = 100_000;
-/// A reserve of parts beyond `PARTS_MAX`, from which each variable after a huge one gets
-/// `PARTS_PER_VARIABLE`.
+/// Once a huge variable has used up `PARTS_MAX`, each later variable still gets
+/// `PARTS_PER_VARIABLE` parts, until this reserve is gone too.
 const RESERVE_PARTS: usize = 20_000;
 const PARTS_PER_VARIABLE: usize = 1_000;
 const DEPTH_MAX: usize = 24;
@@ -51,7 +51,9 @@ impl<'a> Snapshot<'a> {
         }
     }
 
-    /// Copies a value that `write` put in its place. Also gives the last change to it, if any.
+    /// Copies a value, sharing the unchanged parts of `old`, its previous copy. `write` is the
+    /// assignment that stored the value where it is. Also returns the last write that changed the
+    /// value, if it has changed.
     pub fn copy(
         &mut self,
         value: &PyObject,
@@ -81,7 +83,8 @@ impl<'a> Snapshot<'a> {
         if matches!(shape, Shape::Scalar | Shape::Cycle) {
             return (Rc::new(new), Some(write));
         }
-        // A restart turns the tuples on a disk into lists.
+        // Compare with the old copy only if it has the same type. Tuples on a node's disk come back
+        // as lists after a restart, so allow that change of type if no line made it.
         let old = old.filter(|old| {
             old.text == new.text && old.shape == shape
                 || (old.shape, shape, write.place) == (Shape::Tuple, Shape::List, None)

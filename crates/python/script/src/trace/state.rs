@@ -53,8 +53,9 @@ impl Variables {
             })
         };
         if let (Some(memory), Some(disk)) = (kept.get("node.state"), kept.get("node.disk")) {
-            // Copy the disk only if it may have changed. The run itself sets `has_changed`, but
-            // only after a call that succeeds.
+            // Copy the disk only if it may have changed. The engine sets `has_changed` only after a
+            // call that succeeds, so also copy it after a failure, and just after the program has
+            // loaded.
             if disk.has_changed || has_failed || call <= self.loaded_in + 1 {
                 self.disk
                     .update(disk.dict.as_object(), &mut snapshot, &|key| {

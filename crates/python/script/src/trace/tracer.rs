@@ -22,12 +22,14 @@ use super::{EventKind, Focus, Frame, Origin, Place, frames};
 use crate::realm::Realm;
 use crate::stack::TOP_LEVEL;
 
-/// How many parts of global variables may be compared in a run. Beyond this, calls far from the
-/// focus get no copy of their state. A node's own state is exempt, because the run reads all of
-/// that anyway.
+/// The most values within global variables that may be compared with their previous copies in one
+/// run. Beyond this, calls far from the focus (the moment that the debugger asked about) get no
+/// copy of their state. A node's own state does not count, because the run reads all of that after
+/// each call anyway.
 const COMPARED_MAX: u64 = 30_000_000;
 
-/// The program's work on one request from the system. A driver's takes many calls.
+/// The program's work on one request from the system. That is usually one call in the trace, but a
+/// program that drives the run waits in virtual time, and each wait begins a new call.
 pub struct Activity {
     pub origin: Origin,
     pub realm: Rc<Realm>,
@@ -61,7 +63,8 @@ pub struct Tracer {
     pub activities: Vec<Activity>,
     pub call: OpenCall,
     pub writes: Writes,
-    /// Whether the rest of the call only draws or observes, and is not traced.
+    /// Whether the rest of the call is left out of the trace, because it only draws a node or
+    /// evaluates a protocol's invariants and metrics.
     pub is_hidden: bool,
     /// Whether the call has become so long that its lines go without their values.
     pub is_hurried: bool,
@@ -182,8 +185,8 @@ impl Tracer {
         };
         let realm = activity.realm.clone();
         let all: Vec<_> = stack.iter().map(|(frame, _)| frame.clone()).collect();
-        // Mark the coroutines as resumed here, because an uncaught `Timeout` passes no probe that
-        // would.
+        // A coroutine is normally marked as resumed at its next probe. One that is resumed by an
+        // uncaught `Timeout` reaches no probe, so mark it here.
         for frame in all.iter().filter(|frame| frames::is_coroutine(frame)) {
             self.resume_coroutines(frame.get_id(), &all, 0, vm);
         }

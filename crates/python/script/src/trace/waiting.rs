@@ -1,4 +1,6 @@
-//! Follows coroutines and drivers from the call in which they wait to the one in which they resume.
+//! Follows waiting code from the traced call in which it is suspended to the one in which it
+//! resumes. That is either a coroutine or a *driver*: a program that drives the run, and waits in
+//! virtual time.
 
 use std::rc::Rc;
 
@@ -63,8 +65,9 @@ impl Tracer {
         let locals = frame
             .map(|frame| frames::listed(frame, usize::MAX, vm))
             .unwrap_or_default();
-        // The function may resume at a different depth, so use depth 0, which lets its line collect
-        // events from any depth.
+        // The debugger groups events with the line that ran at the same stack depth. The function
+        // may resume at a different depth, so use depth 0, which lets its line collect events from
+        // any depth.
         self.call.depth = 0;
         self.call.push(
             place,

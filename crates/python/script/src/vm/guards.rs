@@ -78,7 +78,8 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     Ok(())
 }
 
-/// Charges for appending many items. They are copied first, and may make the list move.
+/// Charges for extending a list. The new items are copied to a temporary first. If they at least
+/// double the list, also charge for reallocating it.
 fn charge_extension(list: &PyObject, more: &PyObject, vm: &VirtualMachine) -> PyResult<()> {
     let length = Size::of(list).len();
     let added = Size::of(more).len();

@@ -173,9 +173,10 @@ fn now_ns(vm: &VirtualMachine) -> PyResult<u64> {
     Ok(now.saturating_add(realm.slept.get()))
 }
 
-/// Implements sleeping by advancing the realm's clock. This is only allowed while the program
-/// loads, when nothing else waits for it. A demo may not sleep, because it could do so for ever,
-/// and a demo that fails is left out.
+/// Implements `time.sleep` by advancing the realm's clock, and returns whether that was allowed. It
+/// is only allowed while the program loads, when nothing else waits for it. It is refused under `if
+/// __name__ == "__main__":`, where a loop could sleep for ever; the resulting error makes the
+/// loader leave that block out.
 fn sleep_ns(nanos: u64, vm: &VirtualMachine) -> PyResult<bool> {
     let realm = realm::current(vm)?;
     let may_sleep = stack::current(vm).first().is_some_and(|outermost| {

@@ -13,7 +13,8 @@ use super::patch::{all_types, wrap_method};
 use crate::{meter, realm};
 
 thread_local! {
-    /// Whether the program is waiting for the result of `hash()`.
+    /// Whether a call of our `hash()` is in progress, in which case any `__hash__` that runs was
+    /// called by it and not by a dict.
     static IS_HASHING: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -119,8 +120,10 @@ pub fn id(object: PyObjectRef, vm: &VirtualMachine) -> PyResult<usize> {
 }
 
 pub fn hash(object: PyObjectRef, vm: &VirtualMachine) -> PyResult<i64> {
-    // A dict that calls `__hash__` needs the VM's own value, since the key may equal a string or a
-    // tuple. That value stays inside the dict, whose order does not depend on it.
+    // When a dict calls a user-defined `__hash__` that itself calls `hash()`, return RustPython's
+    // native hash. The object may equal a string or tuple key, which the dict hashes natively, and
+    // equal keys must hash alike. The native hash may depend on the platform, but it stays inside
+    // the dict, whose order does not depend on it.
     let frame = vm.current_frame();
     if !IS_HASHING.get() && frame.is_some_and(|frame| frame.code.obj_name.as_str() == "__hash__") {
         return object.hash(vm);
@@ -178,7 +181,7 @@ fn stable_hash(object: &PyObject, vm: &VirtualMachine) -> PyResult<i64> {
             hash.text(&object.repr(vm)?.to_string_lossy())
         }
     }
-    // Shift it into the range in which an integer is its own hash, because the result of a
-    // `__hash__` is hashed again.
+    // A `__hash__` may return this value, and Python then hashes that integer again. Shift it into
+    // the range in which an integer is its own hash, so that it stays the same.
     Ok(hash.value() as i64 >> 4)
 }

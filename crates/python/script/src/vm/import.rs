@@ -124,7 +124,8 @@ pub fn load_native_modules(vm: &VirtualMachine) -> PyResult<()> {
             .map(|dict| dict.copy())
             .unwrap_or_default()
             .into_ref(&vm.ctx);
-        // These lead to importlib, which all realms would share.
+        // Remove these attributes, because a program could reach `importlib` through them, and that
+        // is shared by all realms.
         names.pop_item("__loader__", vm)?;
         names.pop_item("__spec__", vm)?;
         modules.push((name, names));

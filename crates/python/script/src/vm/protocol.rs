@@ -49,7 +49,8 @@ fn undecided(vm: &VirtualMachine) -> PyBaseExceptionRef {
     vm.new_runtime_error("the checker could not decide this history: too much of it is concurrent")
 }
 
-/// The index of the first operation that no order explains, if there is one.
+/// Checks a register history for linearizability. Returns the index of the first operation that no
+/// valid order explains, or `None` if the history is linearizable.
 pub fn unexplained_operation(
     given: Vec<PyTupleRef>,
     vm: &VirtualMachine,

@@ -1,5 +1,5 @@
-//! Removes every route by which a program could reach another realm or the interpreter's own
-//! modules.
+//! Removes every route by which a program could reach another realm (another node's Python objects)
+//! or the interpreter's own modules.
 
 use std::cell::OnceCell;
 

@@ -252,7 +252,8 @@ fn no_handler_or_built_in_gets_a_program_past_its_limits() {
     }
 }
 
-/// Passes over a collection `x`: how it starts, how it grows, and the passes.
+/// Expressions that make a full pass over a collection `x`. Each entry has the initial value of
+/// `x`, a statement that grows it, and the expressions.
 const PASSES: [(&str, &str, &[&str]); 6] = [
     (
         "type('Log', (), {'text': ''})",

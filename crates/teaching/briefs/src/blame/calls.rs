@@ -37,8 +37,9 @@ pub(super) fn orphan(trial: &Trial, end: &Lab) -> Option<Blame> {
             Finding::Orphans(found) => Some(found),
             _ => None,
         })?;
-    // The audit names only the first orphaned payment. If that came before the fault, it is not
-    // evidence against the fault, so name none.
+    // The run's audit gives the id of only the first orphaned payment (one that was charged but
+    // reported as failed). If that came before the fault, the fault did not cause it, so name no
+    // payment.
     let (payment, follow) = if orphans_before > 0.0 {
         ("another payment".to_owned(), Subject::FAILED)
     } else {

@@ -1,4 +1,5 @@
-//! Explains broken promises about the data, using the audit's evidence.
+//! Explains broken promises about the data, using the anomalies (such as lost writes and stale
+//! reads) that the run's audit has recorded.
 
 use faultline_design::Kind;
 use faultline_runtime::Lab;
@@ -14,8 +15,8 @@ use super::{Blame, Concern};
 use crate::announcement::seconds;
 use crate::measure::number;
 
-/// The precision of the search for a stale read. The audit still holds the case this long after it
-/// happened.
+/// The precision of the binary search for the time of an anomaly, such as a stale read. The audit
+/// keeps only some anomalies, but still has one this long after it happened.
 const SEARCH_PRECISION: Span = Span::from_millis(200);
 /// Examples after this time are preferred, because before it the picture has no rates or lag to
 /// show.

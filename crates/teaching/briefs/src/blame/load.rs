@@ -66,13 +66,16 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
     let group_has_no_errors =
         group.is_some_and(|group| Status::of(run).parts[group].load.errors == 0.0);
     let is_relevant = |finding: &&Finding| match finding {
-        // A rejection delays nobody, and may be meant for another group of clients.
+        // A rejected request fails at once, so it cannot explain slowness. Nor can it explain a
+        // promise about a group of clients that had no errors, since it must have hit another
+        // group.
         Finding::Rejection(_) => !is_slowness && !group_has_no_errors,
-        // A client does not wait for its queued write.
+        // A client does not wait for its queued write, so a queue's backlog matters only if it
+        // causes rejections, and an outage behind a queue does not matter.
         Finding::Backlog(backlog) => backlog.rejected.is_some(),
         Finding::Outage(outage) => outage.impact.queue().is_none(),
-        // After a strike, skip timeouts with no known cause: a client's timeout names only the
-        // first part on its route.
+        // If the test injected a fault, skip timeouts with no known cause. A client's timeout names
+        // only the first part on its route, which may not be the part that failed.
         Finding::Timeouts(timeouts) => timeouts.cause.is_some() || trial.strikes.is_empty(),
         _ => true,
     };
@@ -112,8 +115,8 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
     })
 }
 
-/// Removes a slowdown from a finding's causes. Either the sentence has already mentioned the
-/// slowdown, or the design fails without it too.
+/// Removes a slowdown fault from a finding's causes. Either the explanation already opens with the
+/// slowdown ("After ... became slower"), or the design fails without it too.
 fn without_slowdown(mut finding: Finding) -> Finding {
     let is_slow = |cause: &Hindrance| matches!(cause, Hindrance::AllSlow(_) | Hindrance::Slow(_));
     match &mut finding {

@@ -7,8 +7,8 @@ use faultline_studio::event::Event;
 use faultline_studio::follow::Subject;
 
 /// The slowest of a group's requests that ended in a given second, preferring failures if
-/// `counts_failures`. It replays that second, because a busier group can fill all of the run's own
-/// samples.
+/// `counts_failures`. The run keeps only a sample of its requests, which a busier group can fill,
+/// so this replays that second instead.
 pub(super) fn of_group(
     end: &Lab,
     group: usize,

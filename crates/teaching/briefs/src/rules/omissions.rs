@@ -15,8 +15,8 @@ pub struct Completed {
 
 impl Rules {
     /// Reads a design's file. A setting that the file omits gets the brief's value, unless the
-    /// brief allows the default. The page leaves defaults out when it saves, so an omission may be
-    /// the learner's choice.
+    /// brief allows the setting's default. In that case the default stays: the page leaves defaults
+    /// out when it saves a file, so the learner may have chosen it.
     pub fn read(&self, text: &str) -> Result<Completed, DesignError> {
         let (design, omitted) = Design::parse_with_omissions(text)?;
         let mut supplied = Vec::new();

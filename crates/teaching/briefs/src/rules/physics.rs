@@ -31,7 +31,9 @@ impl Rules {
             };
             let mut values = self.initial_settings(&after, item);
             for (spec, value) in after.values(item).iter() {
-                // An edit may copy the learner's choices, as a new shard does from the first.
+                // A new item may start with values that the learner chose elsewhere, as a new shard
+                // copies the first shard's. Keep those where the brief allows them and sets no
+                // value of its own.
                 let is_copied = after.is_shard(part) || value != spec.kind.default_value();
                 let is_preset = || {
                     self.presets(&after, item)
@@ -61,8 +63,9 @@ impl Rules {
                 None => self.new_part(design.parts[part].kind),
             },
             Item::Connection(index) => {
-                // A connection inherits the settings of its sender's connection in the starter, so
-                // inserting a part does not repair a bad network.
+                // A connection inherits the settings of its sender's connection in the starter
+                // design. Otherwise a learner could replace a slow or lossy connection with a good
+                // one just by inserting a part into it.
                 let sender = self.origin(design, design.connections[index].from);
                 match sender.and_then(|sender| self.equivalent_connection(sender, design, index)) {
                     Some(values) => return values,
@@ -182,7 +185,8 @@ impl Rules {
     }
 }
 
-/// Sets a value if the item has such a setting: `any` selects parts of several kinds.
+/// Sets a value, and ignores a setting that the item does not have. That can happen because the
+/// selector `any` matches parts of several kinds.
 fn set(values: &mut Values, name: &str, text: &str) {
     let _ = values.set(name, text);
 }

@@ -148,7 +148,8 @@ fn own_delay(part: &Part, zone_latency: Span, baseline_run: &Metrics) -> Span {
         Kind::Queue if part.machines() > 1 => {
             QUEUE_TAKEOVER_TIME + values.span("redeliver_after") * 2
         }
-        // The first redelivery may meet the same outage.
+        // Allow for two redeliveries, since the first may fall within the same outage as the
+        // original delivery.
         Kind::Queue => values.span("redeliver_after") * 2,
         Kind::Breaker => values.span("recovery"),
         Kind::Balancer => {

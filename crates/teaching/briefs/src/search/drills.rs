@@ -22,7 +22,8 @@ use crate::exposure::exposed_moment;
 use crate::rules::part_name;
 
 const SECOND: Span = Span::from_secs(1);
-/// The end of a drill, which shows whether the design has recovered.
+/// The length of the period at the end of a drill that is measured separately, to show whether the
+/// design has recovered.
 const RECOVERY_WINDOW: Span = Span::from_secs(2);
 const SLOWDOWNS: [u64; 7] = [10, 20, 50, 100, 200, 500, 1_000];
 
@@ -154,7 +155,8 @@ fn at_smallest_fleets(fleets: &Fleets) -> Vec<Drill> {
     drills
 }
 
-/// When the most writes were waiting, if that is more than a quiet queue holds by chance.
+/// The time at which the most writes were waiting in queues. Zero if the backlog was never more
+/// than a quiet queue holds by chance.
 fn deepest_backlog(baseline_run: &Lab) -> Time {
     let status = Status::of(baseline_run.scene());
     let seconds = (1..).map(Time::from_secs).zip(status.seconds.iter());
@@ -275,9 +277,9 @@ impl Drill {
         }
     }
 
-    /// Runs the drill, and returns the run at its end. If the data survives a lost zone at the
-    /// planned time, the fault is moved to an instant after a confirmation at which it would not,
-    /// if one is found.
+    /// Runs the drill, and returns the run at its end. A lost zone may destroy no data at the
+    /// planned time merely by luck. In that case, search for an instant just after a write is
+    /// confirmed at which it would, and if there is one, run the drill at that instant instead.
     pub fn run(&self, setup: &Setup) -> Result<(Lab, Impact, Option<Counterexample>), String> {
         let planned = self.run_as_planned(setup)?;
         if let (Some(Disruption::LoseZone(zone)), None, None) =

@@ -233,7 +233,8 @@ impl Findings {
         if tried.is_empty() {
             tried.push("no faults");
         }
-        // A fault has not been tried unless it had a write to harm, and time to do so.
+        // List the kinds of fault only if they were really tested: some write must have been
+        // confirmed, and the runs must have been long enough for damage to show.
         let is_too_short = |doubt: &Doubt| matches!(doubt, Doubt::TooShort { .. });
         let faults = if self.writes + self.payments == 0 || self.doubts.iter().any(is_too_short) {
             String::new()

@@ -75,7 +75,9 @@ impl Fleet {
         self.at + FAILOVER_TIME_MAX
     }
 
-    /// When to stop measuring, so that a replacement which comes in the end cannot hide an outage.
+    /// When to stop measuring the requests after this fleet loses a zone: before a replacement
+    /// instance is serving, whose arrival would hide the outage, but not before an ordinary
+    /// failover has had time to finish.
     pub fn measured_until(&self) -> Time {
         self.at + self.replacement.max(FAILOVER_TIME_MAX)
     }

@@ -200,8 +200,9 @@ impl<'a> Survey<'a> {
                 cuts.extend(callers.map(|to| Fault::Link { from, to, change }));
             }
             cuts.truncate(CUTS_MAX);
-            // Also start the fault just before a payment, because a retry budget or a breaker soon
-            // stops the retries.
+            // Also start the fault just before a payment, so that the payment is retried. If the
+            // fault began earlier, a retry budget or a breaker might already have stopped the
+            // retries.
             let reached = self.design.reached_from(connection.to);
             let is_affected = |store: usize| {
                 self.payments.len() == 1

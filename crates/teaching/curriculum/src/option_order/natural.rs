@@ -100,7 +100,8 @@ fn amount(option: &str) -> Option<(f64, String)> {
 /// The first number in an option with its unit, which may be empty. Times are in seconds.
 fn measure(option: &str) -> Option<(f64, String)> {
     let option = option.to_ascii_lowercase().replace('\u{2212}', "-");
-    // Within a sentence, "once" is seldom a count.
+    // Read "once" or "twice" as a count only if it is the whole option. Within a sentence, "once"
+    // usually means "as soon as".
     let option = match option.as_str() {
         "once" => "1",
         "twice" => "2",

@@ -45,7 +45,8 @@ pub fn shown(
     )
 }
 
-/// The stage's marks and hidden parts. An incident hides whatever could give its cause away.
+/// The parts of the stage to highlight and to hide. In an incident lesson the learner must diagnose
+/// an outage, so the controls and network cuts, which could give its cause away, are hidden.
 pub fn focus(opening: &Opening, session: &Session) -> Focus {
     let mut focus = session.focus();
     if opening.is_incident {

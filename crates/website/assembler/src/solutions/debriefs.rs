@@ -1,4 +1,5 @@
-//! Removes the debriefs of design briefs, and anything else that shows a winning design.
+//! Removes anything that shows a winning design for a design brief, including the *debrief*: the
+//! steps after the brief, which discuss its solution.
 
 use faultline_briefs::Brief;
 use faultline_compiler::{Selection, goals_of, sweeps_of, withhold};
@@ -10,8 +11,9 @@ use super::Withheld;
 
 const NOTICE: &str = "This part describes a solution, so it is not published on this site.";
 
-/// Leaves the starter on the stage after each brief. The steps keep their ids, for saved progress.
-/// The briefs are those of the `original` course, since its edits may have skipped some.
+/// Replaces the steps that give a brief's answer away with blank ones, which leave the starter
+/// design on the stage. The steps keep their ids, so that saved progress stays valid. The briefs
+/// are taken from the unedited course, `original`, since the course's edits may have skipped some.
 pub fn withhold_debriefs(
     selection: &mut Selection,
     course: &mut Course,

@@ -1,4 +1,4 @@
-//! Goals without their solutions, for which the page offers no *Show me*.
+//! Removes the solutions from a course's goals. The page then offers no *Show me* button for them.
 
 use faultline_compiler::{Selection, goals_of};
 use faultline_curriculum::Course;

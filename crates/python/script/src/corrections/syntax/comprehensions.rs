@@ -42,8 +42,10 @@ pub fn correct(expr: &mut Expr, temporary: impl Fn() -> String) {
     if let Some(last) = clauses.last_mut() {
         last.ifs.extend(at.declare(&bound));
     }
-    // The compiler's first pass lists the result expressions' scopes first, but the second compiles
-    // them last. Moving them into clauses of their own makes both orders agree.
+    // The compiler lists nested scopes (lambdas and comprehensions) in one pass, and consumes that
+    // list by position in a second. The first pass visits the result expressions before the
+    // clauses, but the second visits them after. If both contain scopes, move each result
+    // expression into a final clause of its own, so that the two orders agree.
     if own_expressions(clauses).any(has_scope) && values.iter().any(|value| has_scope(value)) {
         for value in &mut values {
             let at = At(value.range());
@@ -52,8 +54,9 @@ pub fn correct(expr: &mut Expr, temporary: impl Fn() -> String) {
             clauses.push(at.clause(at.store(&name), value));
         }
     }
-    // An `await` keeps a comprehension from being inlined, but the first pass only looks in the
-    // result expressions, so add one there that never runs.
+    // A comprehension that contains `await` cannot be inlined, but the compiler's first pass looks
+    // for one only in the result expressions. If a clause has one, add an `await` that never runs
+    // to the result too.
     if own_expressions(clauses).any(has_await) {
         let value = mem::replace(values[0], at.none());
         *values[0] = at.choose(at.truth(), value, at.awaited(at.none()));

@@ -1,8 +1,9 @@
 //! Rewrites the `finally` blocks that RustPython would miscompile.
 //!
-//! The compiler repeats such a block at every way out of its `try`, while it still counts the loops
-//! and `with` statements around that way out as open. So a block that has a nested scope or a jump
-//! of its own is written out instead:
+//! The compiler emits a copy of a `finally` block at every way out of its `try`, and compiles each
+//! copy as if it were still inside the loops and `with` statements around that way out. That goes
+//! wrong if the block has a nested scope or a jump (`break`, `continue` or `return`) of its own, so
+//! such a statement is rewritten without `finally`:
 //!
 //! ```python
 //! try:
@@ -26,12 +27,13 @@ use rustpython_compiler::ast::{self, Stmt};
 use super::nodes::At;
 use super::search::block_has_scope;
 
-/// The values of `why`.
+/// The values of the generated variable `why`, which records the jump that left the `try`.
 const NO_JUMP: u8 = 0;
 const BREAK: u8 = 1;
 const CONTINUE: u8 = 2;
 const RETURN: u8 = 3;
-/// This is the only kind of `return` that an asynchronous generator may have.
+/// A bare `return`. It is kept apart from `RETURN` because an asynchronous generator may not return
+/// a value, even `None`.
 const RETURN_NOTHING: u8 = 4;
 
 pub fn is_miscompiled(it: &mut ast::StmtTry) -> bool {
@@ -92,7 +94,8 @@ pub fn blocks(stmt: &mut Stmt) -> Vec<(&mut Vec<Stmt>, bool)> {
     blocks.into_iter().map(|block| (block, false)).collect()
 }
 
-/// Whether a block can be left by a jump. Inner `finally` blocks have been rewritten if they can.
+/// Whether a block can be left by `break`, `continue` or `return`. Nested `finally` blocks are not
+/// searched, because any that has such a jump has been rewritten already.
 fn has_jump(body: &mut [Stmt], is_in_loop: bool) -> bool {
     body.iter_mut().any(|stmt| match stmt {
         Stmt::Return(_) => true,
@@ -148,8 +151,9 @@ impl Jumps<'_> {
         }
     }
 
-    /// A `return` breaks out of the loops around it one by one. An exception can cancel it on the
-    /// way, so every other end of a loop resets `why`.
+    /// Defers the jumps in a statement's blocks. A `return` inside loops becomes a `break`, and
+    /// after each loop a test of `why` breaks out of the next one. An exception can cancel the
+    /// `return` on the way and leave `why` set, so every other way of ending a loop resets it.
     fn defer_inside(&mut self, stmt: &mut Stmt, is_in_loop: bool) {
         let at = At(stmt.range());
         let mut inside = blocks(stmt);

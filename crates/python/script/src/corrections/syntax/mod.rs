@@ -54,7 +54,8 @@ impl Correct {
         format!(".t{}", self.temporaries.get())
     }
 
-    /// Walks a node's children, and says whether the node itself may still be copied.
+    /// Walks a node's children, one level deeper if `counts`. Returns whether the node is nested
+    /// shallowly enough (see `DEPTH_MAX`) for a correction that copies its code.
     fn descend(&self, counts: bool, walk: impl FnOnce()) -> bool {
         let depth = self.depth.get();
         self.depth.set(depth + u32::from(counts));
@@ -63,7 +64,8 @@ impl Correct {
         depth < DEPTH_MAX
     }
 
-    /// Moves some of a statement's expressions in front of it, where both passes meet them first.
+    /// Moves some of a statement's expressions into temporary variables that are assigned before
+    /// it, so that both of the compiler's passes meet those expressions first.
     fn evaluate_first(&self, stmt: &mut Stmt, parts: impl Fn(&mut Stmt) -> Vec<&mut Expr>) {
         let at = At(stmt.range());
         let (mut before, mut after) = (Vec::new(), Vec::new());
@@ -79,7 +81,8 @@ impl Correct {
     }
 }
 
-/// The parts of a statement that run first, but whose scopes are listed last.
+/// The expressions of a statement that run first, but whose nested scopes the compiler's first pass
+/// lists last.
 fn listed_last(stmt: &mut Stmt) -> Vec<&mut Expr> {
     match stmt {
         Stmt::Assign(it) if it.targets.iter().any(has_scope) => vec![&mut it.value],
@@ -167,8 +170,9 @@ impl Transformer for Correct {
                 *key = At(key.range()).attribute(key.clone(), "real");
             }
         }
-        // After `**rest`, the compiler forgets what the enclosing patterns have on the stack. It
-        // counts afresh for each alternative, so the pattern `p` is rewritten as `p | p`.
+        // After a mapping pattern with `**rest`, the compiler loses count of the values that the
+        // enclosing patterns have on the stack. Each alternative of an or-pattern gets a count of
+        // its own, so the pattern `p` is rewritten as `p | p`.
         if mapping.rest.is_some() && may_copy {
             let range = mapping.range;
             *pattern = Pattern::MatchOr(ast::PatternMatchOr {

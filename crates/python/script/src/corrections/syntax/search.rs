@@ -23,7 +23,8 @@ struct Search {
 impl Visitor<'_> for Search {
     fn visit_stmt(&mut self, stmt: &Stmt) {
         match stmt {
-            // Statements are only searched for scopes.
+            // Only the search for scopes visits statements, so a definition is a match without
+            // asking `test`.
             Stmt::FunctionDef(_) | Stmt::ClassDef(_) | Stmt::TypeAlias(_) => self.is_found = true,
             _ => visitor::walk_stmt(self, stmt),
         }

@@ -17,7 +17,8 @@ impl Transformer for Inserter<'_> {
         clause.ifs.iter_mut().for_each(|test| self.branch(test));
     }
 
-    // The compiler reads the text of `{a > b = }` from the expression's range.
+    // Put no probes in an f-string field such as `{a > b = }`. It prints its own source text, which
+    // the compiler finds from the expression's range, and a probe would change that range.
     fn visit_interpolated_string_element(&self, element: &mut ast::InterpolatedStringElement) {
         if element
             .as_interpolation()
@@ -74,8 +75,9 @@ impl Transformer for Inserter<'_> {
 }
 
 impl Inserter<'_> {
-    /// A test that decides a jump becomes `probe(True) if test else probe(None)`, so that the VM
-    /// asks each value for its truth exactly as often as before.
+    /// Adds probes to the condition of an `if`, a `while` or the like, by rewriting it as
+    /// `probe(True) if test else probe(None)`. In this form the VM calls each value's `__bool__`
+    /// exactly as often as without tracing.
     pub(super) fn branch(&self, test: &mut Expr) {
         if test.is_literal_expr() || is_step(test) {
             return;
@@ -117,7 +119,7 @@ impl Inserter<'_> {
         Piece::Operand(self.watch(expr, ProbeKind::Operand))
     }
 
-    /// Adds probes to a lambda, whose body is `step or value` by now.
+    /// Adds probes to a lambda. Step counting has already rewritten its body as `check or value`.
     fn lambda(&self, lambda: &mut ast::ExprLambda) {
         self.offset.set(lambda.start());
         let last_line = self.line_of(lambda.end());

@@ -180,7 +180,8 @@ impl Inserter<'_> {
         self.block(&mut it.finalbody, Vec::new());
     }
 
-    /// A pattern can hold no probe, so each case follows a `case _ if probe:`, which never matches.
+    /// Adds probes to a `match`. A pattern cannot contain a probe, so an extra `case _ if probe:`
+    /// goes before each case. It records that the case is being tried, and never matches.
     fn match_statement(&self, it: &mut ast::StmtMatch) {
         self.visit_expr(&mut it.subject);
         let subject = self.watch(&mut it.subject, ProbeKind::Operand);

@@ -157,7 +157,8 @@ impl Inserter<'_> {
                 self.mutation(first, false)
             });
         }
-        // The compiler treats `super().method` as one expression.
+        // Skip `super().method(...)`. The compiler treats `super().method` as one expression, so a
+        // probe cannot go around its receiver.
         let receiver = receiver.filter(|it| !self.text.part(it.range()).starts_with("super("))?;
         let resizes = is_among(RESIZING_METHODS);
         (resizes || is_among(OTHER_MUTATING_METHODS)).then(|| {

@@ -40,7 +40,8 @@ fn a_change_leads_to_its_line() {
         ("[1, 2]", "x += [3]", &[8, 4, 4, 8]),
         ("[1, 2]", "self.x = x + [3]", &[8, 4, 4, 8]),
         ("[1, 2]", "heapq.heappush(self.x, 0)", &[8, 8, 4, 4]),
-        // An unknown line is not guessed.
+        // The tracer does not see a change made through an alias of a method, so it reports no line
+        // (0) rather than guessing one.
         ("[1]", "push = x.append; push(2); len(x)", &[0, 4, 0]),
         ("[[1], [2]]", "x[0].append(1); x.append([])", &[9, 8, 4, 9]),
         ("{1}", "x.add(2); x.add(2)", &[8, 4, 8]),

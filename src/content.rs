@@ -48,8 +48,8 @@ pub fn address(file: &str) -> String {
 pub struct LoadFailed;
 
 impl LoadFailed {
-    /// Creates the error and notifies static/page/start.js, since the site may have a newer
-    /// version.
+    /// Creates the error and notifies static/page/start.js. The file may be missing because a newer
+    /// version of the site has replaced this one, in which case that script reloads the page.
     pub fn announced() -> Self {
         dom::announce("unloaded");
         Self
@@ -205,7 +205,8 @@ macro_rules! load_system {
 }
 faultline_systems::each_system!(load_system);
 
-/// Loads the system with this name, including any code that a lesson may defer.
+/// Loads the system with this name. For `sharding` this includes the well-known hash functions,
+/// which a lesson may otherwise load later.
 ///
 /// # Errors
 /// It did not load.
@@ -232,10 +233,11 @@ async fn load_protocol(name: &str) -> Result<&'static SystemInfo, LoadFailed> {
 }
 
 /// Loads a lesson and its system if necessary, and opens the run in the address or else the
-/// lesson's own. Returns the whole lesson, whereas [`LessonEntry::find`] returns it without prose.
-/// Also returns the order of its options, and those runs in the address that were saved with a
-/// fingerprint or before fingerprints existed. `is_converted` says that the address was made from a
-/// file that predates fingerprints, which the address itself does not show.
+/// lesson's own. Returns the whole lesson (whereas [`LessonEntry::find`] returns it without prose)
+/// with its extra data, the session, and the address's runs that are to be checked on replay. Those
+/// are the runs that were saved with a fingerprint, or before fingerprints existed. `is_converted`
+/// says that the address was made from a file that predates fingerprints, which the address itself
+/// does not show.
 ///
 /// # Errors
 /// The run is invalid, or something did not load.

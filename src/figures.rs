@@ -47,7 +47,8 @@ lazy! { figures:
 }
 
 impl Host {
-    /// The hosting article; `None` if the program is running as the site's own page.
+    /// The article that has started this program to run its figures; `None` if the program is
+    /// running as the site's own page.
     pub fn find() -> Option<Self> {
         let host = Reflect::get(&dom::window(), &"figureHost".into()).ok()?;
         (!host.is_undefined()).then(|| host.unchecked_into())
@@ -148,7 +149,8 @@ impl Simulator {
             };
             pacer.advance(session, frame);
         } else {
-            // A chart has no messages to slow down for.
+            // The pacer slows time down for messages in flight. This figure shows no cluster, and
+            // so no messages, so advance at a constant speed.
             let step = Span::from_secs(1).scaled(request.elapsed * request.speed);
             session.seek((session.now() + step).min(request.to), EVENTS_PER_BATCH);
         }

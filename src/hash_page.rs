@@ -44,7 +44,8 @@ impl Lazy for Hashes {
     }
 }
 
-/// Whether an address leads here. A course's own lesson or system may be called `hash`.
+/// Whether an address leads here. `#/hash` does so only if the course has no lesson or system
+/// called `hash`.
 pub fn serves(address: &Address) -> bool {
     matches!(address, Address::Lesson { slug, .. } if *slug == ADDRESS[2..])
         && LessonEntry::at(address).is_none()

@@ -83,8 +83,9 @@ impl Component for BackupOffer {
         match msg {
             Msg::Check if before == Some(SAVED) => self.text = None,
             Msg::Check => {
-                // If the offer is already showing, keeping it interrupts no work, so that counts as
-                // an arrival.
+                // The offer is shown more readily on `Arrival`, when it interrupts no work. Keeping
+                // an offer that is already showing interrupts nothing either, so treat that as an
+                // arrival too.
                 let occasion = if before.is_some() || matches!(&*dom::fragment(), "" | "/") {
                     Occasion::Arrival
                 } else {
@@ -115,7 +116,7 @@ impl Component for BackupOffer {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        // The button that had the focus is gone.
+        // Saving removes the "Save a backup" button, so move the focus to "Close".
         if self.text == Some(SAVED) && dom::document().query_selector(":focus") == Ok(None) {
             dom::focus_in_place("backup-later");
         }

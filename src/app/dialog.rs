@@ -1,6 +1,6 @@
 //! A modal dialog: the browser keeps the focus inside it and closes it on Escape.
 //!
-//! No page opens with one, so this code is in the parts that load on demand.
+//! No page shows a dialog when it first opens, so this code is loaded on demand.
 
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;

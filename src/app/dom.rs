@@ -198,8 +198,8 @@ pub fn is_full_screen() -> bool {
     document().fullscreen_element().is_some()
 }
 
-/// Sends Escape to the page instead of leaving full screen, where the browser supports that.
-/// Holding the key still leaves full screen.
+/// Sets whether Escape goes to the page instead of leaving full screen, where the browser supports
+/// that. Holding the key down still leaves full screen.
 pub fn hold_escape(holds: bool) {
     let get = |object: &JsValue, name: &str| Reflect::get(object, &name.into()).ok();
     let keyboard = get(&window().navigator(), "keyboard").unwrap_or_default();
@@ -210,8 +210,8 @@ pub fn hold_escape(holds: bool) {
             .call1(&keyboard, &keys)
             .map(JsValue::dyn_into::<Promise>)
         {
-            // Wrapping the promise handles its rejection, which is harmless and always happens in a
-            // frame.
+            // The request may be rejected, and always is inside an iframe. That is harmless, and
+            // wrapping the promise in a future keeps it from being reported as unhandled.
             drop(JsFuture::from(request));
         }
     }

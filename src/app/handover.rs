@@ -20,17 +20,20 @@ pub struct Handover {
     pub opens_room: Cell<bool>,
     /// The panel that the next lesson opens with.
     pub panel: Cell<Option<Panel>>,
-    /// The terminal while its panel is not on the page, and the page on which it reappears.
+    /// The terminal's state, kept here while its panel is closed, and the page on which it
+    /// reappears.
     pub terminal: Cell<Option<(console::Owner, Console)>>,
-    /// For a run that a chart's point opens, a notice that leads back to the chart.
+    /// A notice with a link back to a sweep's chart, shown above the run that the reader opened by
+    /// clicking one of the chart's points.
     pub way_back: Cell<Html>,
     /// A design's file for the studio to open.
     pub design_file: Cell<Option<File>>,
     /// The initial content of the lesson editor.
     pub editor_request: Cell<Option<editor::Request>>,
-    /// The address at which a file from an earlier release was last opened. The address does not
-    /// show this, because its run has been re-encoded in the current format. The value is never
-    /// taken, so that it still applies when the reader returns to the address.
+    /// The address of the run file that was last opened, if that file predates fingerprints.
+    /// Opening a file re-encodes its run in the current format, so the address itself does not show
+    /// the run's age. The value is never taken, so that it still applies when the reader returns to
+    /// the address.
     pub converted_address: RefCell<Option<Address>>,
 }
 

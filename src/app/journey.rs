@@ -1,4 +1,5 @@
-//! The learner's path and bookmarks, as stored on this device.
+//! The learner's chosen path (a sequence of lessons) and the step that they last visited in each
+//! lesson, as stored on this device.
 
 use std::cell::RefCell;
 

@@ -96,7 +96,8 @@ pub struct Props {
 /// The root component.
 pub struct App {
     address: Result<Address, AddressError>,
-    /// Counts the addresses opened, so that each gets a page of its own.
+    /// Counts navigations. It is the page component's Yew key, so that each navigation creates a
+    /// new component.
     visit: u32,
     /// Whether the address asks for the editor of its lesson.
     is_editing: bool,
@@ -199,8 +200,9 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
-        // These three last as long as the browser's page. Leaking them keeps the destructors of
-        // lazily loaded types out of the first download.
+        // These three are needed until the browser unloads the page. Leaking them means that no
+        // code has to drop them, which keeps the destructors of lazily loaded types out of the
+        // first download.
         let handover: &'static Handover = Box::leak(Box::<Handover>::default());
         let code_state: &'static CodeState = Box::leak(Box::<CodeState>::default());
         let chosen_path: &'static ChosenPath = Box::leak(Box::<ChosenPath>::default());

@@ -18,7 +18,8 @@ pub(crate) async fn load() -> Result<Arc<Outline>, LoadFailed> {
     Ok(outline())
 }
 
-/// The outline, with the open copy in place of its lesson. It is empty until it has loaded.
+/// The course's outline. If an edited copy of a lesson is open, the copy replaces that lesson's
+/// entry. The outline is empty until it has loaded.
 pub(crate) fn outline() -> Arc<Outline> {
     let of_copy = copy::current().map(|copy| Arc::clone(&copy.outline));
     of_copy

@@ -12,7 +12,8 @@ pub trait Lazy: 'static {
     /// Loads the table, unless that has been done.
     fn load() -> impl Future<Output = Result<&'static Self, LoadFailed>>;
 
-    /// The table, if it was loaded in advance. It is then part of the first frame.
+    /// The table, if it was loaded in advance. The part then renders at once, without a loading
+    /// notice.
     fn preloaded() -> Option<&'static Self> {
         None
     }

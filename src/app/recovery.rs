@@ -1,4 +1,5 @@
-//! Brings back stored values that were set aside as unreadable.
+//! Retries stored values that once failed to parse. `storage::read` moves such a value to another
+//! key instead of deleting it.
 
 use faultline_page::site::theme::Choice;
 use faultline_storage::{Store, recovery};

@@ -32,13 +32,15 @@ pub(crate) fn note_answer(slug: &str, id: &str, is_right: bool) {
     save(slug, update);
 }
 
-/// Saves a wrong answer together with its question, which the course may not have.
+/// Saves a wrong answer and the question itself, so that it can be asked again in the review. The
+/// published course may lack the question, for example if it comes from an edited copy.
 pub(crate) fn note_miss_in_copy(slug: &str, question: &Question) {
     storage::report(missed::keep(&Local, slug, question));
     note_answer(slug, &question.id, false);
 }
 
-/// Saves an answer to a question in the course's own wording.
+/// Saves an answer to a question as the published course words it, and discards any edited wording
+/// of it that was saved for review.
 pub(crate) fn note_answer_to_original(slug: &str, id: &str, is_right: bool) {
     missed::forget(&Local, slug, id);
     note_answer(slug, id, is_right);

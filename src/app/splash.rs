@@ -24,7 +24,7 @@ pub fn keep_during(mount: impl FnOnce()) {
     SPLASH.set(splash);
 }
 
-/// Whether the first page has yet to come.
+/// Whether the splash is still shown, because no page has rendered yet.
 pub fn is_shown() -> bool {
     SPLASH.with_borrow(Option::is_some)
 }

@@ -47,7 +47,8 @@ pub fn write(key: &str, text: &str) {
     report(history::save(&Local, key, text));
 }
 
-/// Which results in the list under a key were measured by this version of the site.
+/// Reads which of the results stored under `key` were measured by this version of the site. The
+/// others may be out of date, because an update can change the simulation or a lesson.
 pub(crate) fn measured(key: &str) -> Measured<'static> {
     let meta = super::dom::document().query_selector("meta[name=version]");
     let version = meta
@@ -79,7 +80,8 @@ pub struct Local;
 
 impl Store for Local {
     fn keys(&self) -> Vec<String> {
-        // One snapshot: another tab may change the order while we count through the keys.
+        // List all the keys in one call. Reading them by index is unreliable, because another tab
+        // may change their order in between.
         let keys = storage().map(|storage| js_sys::Object::keys(&storage));
         keys.into_iter()
             .flatten()

@@ -19,8 +19,9 @@ use yew::prelude::*;
 use super::dom;
 use crate::workspace::canvas::Canvas;
 
-/// Time budget for one task. It is small because on a phone the last batch of events takes several
-/// times as long, and the task must still stay below 50 ms.
+/// Time budget for one task. The clock is checked only between batches of events, and on a phone
+/// the last batch can take several times the budget. The budget is small so that the task still
+/// stays below 50 ms.
 const SLICE_MS: f64 = 5.0;
 const MAX_BATCH_EVENTS: u64 = 64;
 

@@ -1,4 +1,5 @@
-//! The edited copy that is open, whose goals, questions and tests stand in for its lesson's.
+//! The instructor's edited copy of a lesson that is currently open. Its goals, questions and tests
+//! are used in place of the original lesson's.
 
 use std::cell::RefCell;
 use std::pin::Pin;
@@ -37,7 +38,8 @@ pub fn note(copy: OpenCopy) {
     OPEN.set(Some(Rc::new(copy)));
 }
 
-/// The copy that was opened last, for as long as the address has its code.
+/// The copy that was opened last, provided that the current address still contains its encoded
+/// edits.
 pub fn current() -> Option<Rc<OpenCopy>> {
     let copy = OPEN.with_borrow(Clone::clone)?;
     dom::fragment().contains(&copy.code).then_some(copy)
@@ -50,7 +52,8 @@ pub fn file(name: &str) -> Option<Vec<u8>> {
     Some(bytes.clone())
 }
 
-/// Adds the open copy's code to the address of a step or run, so that the link stays in the copy.
+/// Adds the open copy's encoded edits to the address of a step or run, so that the link opens the
+/// copy and not the original lesson.
 pub fn within(address: String) -> String {
     match current() {
         Some(copy) => format!("{address}&story={}", copy.code),

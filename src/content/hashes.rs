@@ -1,8 +1,9 @@
 //! Loads the well-known hash functions of the system `sharding`. They are a separate download,
 //! because the system's first lesson can open without them.
 //!
-//! Only a lesson that does not use this code may [`defer`] it. Anything that can then put another
-//! run on the stage, such as the tools, a link, a goal or a sweep, waits for [`stop_deferring`].
+//! Only a lesson that does not use these functions may [`defer`] loading them. The reader could
+//! still switch to a run that needs them, so anything that can put another run on the stage, such
+//! as the tools, a link, a goal or a sweep, first awaits [`stop_deferring`].
 
 use std::cell::Cell;
 
@@ -29,13 +30,15 @@ lazy! { known_hashes:
     }
 }
 
-/// Puts the loading off, unless something that can change a run has loaded already.
+/// Postpones loading the hash functions. They are loaded at once if something that can change the
+/// run has already called `stop_deferring`.
 pub async fn defer() -> Result<(), LoadFailed> {
     IS_DEFERRED.set(true);
     load_if_due().await
 }
 
-/// Loads the part if a lesson has deferred it, and keeps later lessons from doing so.
+/// Loads the hash functions if a lesson has deferred them, and stops later lessons from deferring
+/// them.
 pub async fn stop_deferring() -> Result<(), LoadFailed> {
     MAY_DEFER.set(false);
     load_if_due().await

@@ -45,8 +45,9 @@ lazy! { link:
     }
 }
 
-/// Adds the playground's programs to a system. They are fetched from the course's files, so that a
-/// site without solutions can leave scenarios out.
+/// Fills in the Python programs of a system's playground scenarios. They are fetched from the
+/// course's files, so that a site published without solutions can withhold some. A scenario whose
+/// program is withheld is left out.
 async fn with_programs(system: &'static SystemInfo) -> Result<&'static SystemInfo, LoadFailed> {
     // Cached because a system is `'static` and never freed, and a story's preview reopens often.
     static CACHE: Mutex<Vec<&SystemInfo>> = Mutex::new(Vec::new());
@@ -88,7 +89,8 @@ fn first_run(address: &Address) -> Result<Run, RunError> {
         },
         _ => return Err(LinkError::NoRun.into()),
     };
-    // Asking the registry would pull every system into this part.
+    // Take the names from the course's index, because using the registry of systems would link
+    // every system's code into this lazily loaded module.
     let names: Vec<&str> = systems().iter().map(|(name, _)| name.as_str()).collect();
     if names.contains(&run.system.as_str()) {
         return Ok(run);

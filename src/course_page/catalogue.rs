@@ -76,7 +76,8 @@ pub fn Catalogue(props: &Props) -> Html {
     };
     let on_type = Callback::from(move |event: InputEvent| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
-        // Otherwise the results would begin below the window.
+        // When a search begins, scroll the field to the top, or the results would be out of sight
+        // below the window.
         if !is_searching {
             field.scroll_into_view();
         }

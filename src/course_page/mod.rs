@@ -57,7 +57,8 @@ pub async fn load() -> Result<Page, LoadFailed> {
     loader().await?().await
 }
 
-/// Whether an address leads to one of these pages. A course's own system may be called `test`.
+/// Whether an address leads to one of these pages. `#/test` leads to the node tester only if the
+/// course has no lesson or system called `test`.
 pub fn serves(address: &Address) -> bool {
     match address {
         Address::Lesson { slug, .. } if slug == SLUG => LessonEntry::at(address).is_none(),

@@ -34,7 +34,8 @@ pub fn follow_link(chosen_path: &ChosenPath) -> bool {
     let path = Address::path_in(&dom::fragment()).and_then(|id| roadmap().path(id));
     if let Some(path) = path {
         chosen_path.choose(&path.id);
-        // Otherwise a reload would undo a later choice.
+        // Remove the path from the address, or a reload would select it again after the learner has
+        // chosen another.
         dom::replace_fragment(&Address::Course.to_string());
     }
     path.is_some()
@@ -57,7 +58,8 @@ fn card(props: &Props, journey: &Journey, path: Option<&'static Path>) -> El {
         .set("type", "button")
         .id(format!("path-{id}"))
         .on_click(props.on_choose.reform(move |_| {
-            // Otherwise the lessons that this brings up could all be below the window.
+            // Scroll the cards to the top, or the chosen path's lessons could all be below the
+            // window.
             if let Some(cards) = dom::document().get_element_by_id("paths") {
                 cards.scroll_into_view();
             }

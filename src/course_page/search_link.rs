@@ -11,7 +11,8 @@ const POLL_MS: u32 = 30;
 /// Focuses the field if the address asks for it.
 pub fn follow() {
     if Address::is_search(&dom::fragment()) {
-        // Otherwise the link would do nothing the second time.
+        // Reset the address, or a second click on Search would not change it and so would do
+        // nothing.
         dom::replace_fragment(&Address::Course.to_string());
         focus_when_drawn();
     }

@@ -34,9 +34,9 @@ struct DrawingProps {
     svg: &'static str,
 }
 
-/// Shows an author's SVG as an `img`, in which it can run no script and load nothing. The browser
-/// builds a document for each such image, which is slow, and ignores `loading="lazy"` for data
-/// URLs.
+/// Shows an author's SVG as an `img`, in which it can run no script and load nothing. Its `src` is
+/// set only once it is on screen, because the browser builds a document for each such image, which
+/// is slow, and ignores `loading="lazy"` for data URLs.
 #[component]
 fn Drawing(props: &DrawingProps) -> Html {
     let node = use_node_ref();

@@ -11,8 +11,8 @@ use crate::app::el::{El, el};
 use crate::app::outline;
 use crate::content::course;
 
-/// The system whose place in the tour also adds a tile for the hash playground, and the lesson that
-/// supplies that tile's picture.
+/// If the tour has a demonstration of `HASH_SYSTEM`, it also gets a tile for the hash playground.
+/// That tile shows the thumbnail of `HASH_LESSON`, if the course has that lesson.
 const HASH_SYSTEM: &str = "sharding";
 const HASH_LESSON: &str = "13-hash";
 

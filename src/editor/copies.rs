@@ -150,7 +150,8 @@ fn line(title: String, about: String) -> El {
 #[derive(Clone, Copy)]
 struct RowStatus {
     is_open: bool,
-    /// Whether this is the version that the site's links open, when there are several.
+    /// Whether the site's links to the lesson's editor open this copy. It is set only if several
+    /// versions of the copy are saved.
     is_default: bool,
 }
 

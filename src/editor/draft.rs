@@ -41,7 +41,8 @@ pub struct Draft {
     pub is_unsaved: bool,
     /// A notice for the author.
     pub notice: Option<String>,
-    /// Another version that its author may have meant to open.
+    /// Another saved version of this copy, which the author may have meant to open instead. A
+    /// notice offers it.
     pub rival: Option<OtherVersion>,
     /// The file or link that it was opened from.
     opened_by: Option<Origin>,
@@ -198,7 +199,8 @@ impl Draft {
         }
     }
 
-    /// Makes this copy the version that the site's links open.
+    /// Saves this copy again, which makes it the version that the site's links to the lesson's
+    /// editor open.
     pub fn prefer(&mut self) {
         let was_downloaded = self.saved.as_ref().is_some_and(|saved| saved.is_downloaded);
         self.write();

@@ -50,7 +50,8 @@ async fn edits(file: &File) -> Result<(String, Request), String> {
     let text = decode(&bytes_of(file, MAX_BYTES).await?).map_err(|why| why.to_string())?;
     let mut edits = Edits::from_draft(&text).map_err(|why| why.to_string())?;
     if LessonEntry::find(&edits.lesson).is_none() {
-        // A story needs only its system.
+        // This site lacks the lesson. A story has its own steps, so it can still be opened on its
+        // system's playground.
         let system = edits.story.as_ref().map(|story| story.system.clone());
         let missing_lesson = || {
             format!(

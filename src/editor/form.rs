@@ -119,7 +119,8 @@ impl Open {
         let fields = el("div")
             .class("fields")
             .children(main.into_iter().map(field));
-        // With a key, the browser's own state of a field does not carry over to another form.
+        // Key the fields by the selected item, so that Yew creates new elements for each form.
+        // Otherwise the browser's own state of a field would carry over to the next form.
         let fields = html! { <div key={format!("{place:?}")}>{ Html::from(fields) }</div> };
         let skipped = editor.is_skipped()
             && editor

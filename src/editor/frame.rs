@@ -75,7 +75,8 @@ pub fn listen() {
         return;
     }
     for name in [REQUEST, "lesson-changed"] {
-        // The page is still being drawn when it announces a change.
+        // Handle the event in a microtask, because the lesson page announces a change while it is
+        // still rendering.
         EventListener::new(&dom::window(), name, |_| {
             spawn_local(async { _ = handle_request() })
         })

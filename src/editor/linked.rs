@@ -43,7 +43,8 @@ pub async fn open(address: Address) -> Result<Loaded, OpenError> {
     Ok((lesson, system, Some(link::load().await?)))
 }
 
-/// Loads the script that puts a copy's link on its worksheet. A preview is never printed.
+/// Loads the script that prints a copy's link on its worksheet as a QR code. The editor's preview
+/// skips it, because that is never printed.
 fn prepare_qr_code() -> Option<()> {
     const ID: &str = "print-code";
     let document = dom::document();

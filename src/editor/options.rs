@@ -18,7 +18,8 @@ fn option_id(index: usize) -> String {
 }
 
 impl Open {
-    /// The part of the open step's narration that counts as its question, and how to change that.
+    /// Shows which part of the open step's narration students' phones will display as the question
+    /// in a live room, and how to change that.
     pub(super) fn phone_question(&self, link: &Scope<Screen>) -> Option<El> {
         let editor = self.editor();
         let (question, is_whole) = editor

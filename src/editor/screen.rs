@@ -88,7 +88,7 @@ pub enum Msg {
     Present,
     Status(String),
     Dismiss,
-    /// Makes the open version the default.
+    /// Makes the open copy the version that the site's links to the lesson's editor open.
     Prefer,
     DismissRival,
 }
@@ -179,7 +179,8 @@ impl Component for Screen {
     }
 }
 
-/// The slug in an address, and the system that stands in for it if it is not a lesson's.
+/// The slug in an address, and the system whose playground the editor opens if the course has no
+/// lesson with that slug.
 fn slug_and_system(address: &Address) -> (String, String) {
     let Address::Lesson { slug, .. } = address else {
         return Default::default();

@@ -105,8 +105,8 @@ impl Screen {
         let stops: Rc<[String]> = (1..=NodeChange::NODES_MAX)
             .map(|count| count.to_string())
             .collect();
-        // Each new value is one membership change, so a drag must not report every stop that it
-        // passes.
+        // The playground treats each new node count as one membership change, so a drag reports
+        // only the count at which it ends.
         let slider = html! {
             <Slider
                 id="hash-nodes-slider"

@@ -102,8 +102,9 @@ impl Program {
         storage::report(self.draft.run(&Local, dom::now_ms()));
     }
 
-    /// Saves a text that was not typed here, such as a link's, unless the history already has it in
-    /// a version whose kind satisfies `accepts_kind`.
+    /// Saves the editor's text to the version history, because a text that was not typed here, such
+    /// as a link's, may not be there yet. Does nothing if the history has the text in a version
+    /// whose kind satisfies `accepts_kind`.
     fn save_unless(&mut self, accepts_kind: fn(Kind) -> bool) {
         let versions = history::versions(&Local, resume::HISTORY);
         if !versions

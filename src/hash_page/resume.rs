@@ -10,7 +10,8 @@ use web_sys::Storage;
 use crate::app::dom;
 use crate::app::storage::Local;
 
-/// The name of the program's version history. No lesson's slug has a colon.
+/// The name of the program's version history. A lesson's history is named by its slug, which never
+/// has a colon, so the names cannot clash.
 pub const HISTORY: &str = "playground:hash";
 /// Maximum number of programs from earlier visits that are offered for comparison.
 const VERSIONS_MAX: usize = 20;
@@ -33,7 +34,8 @@ pub struct Opening {
     pub notice: Option<String>,
 }
 
-/// The programs that the learner has run here, oldest first. Within a tab, they keep their numbers.
+/// The programs that the learner has run here, oldest first. The page numbers them by position, so
+/// the list is cached in the tab's storage to keep those numbers stable.
 pub fn versions() -> Vec<Rc<str>> {
     if let Some(versions) = load(VERSIONS) {
         return versions.split('\0').map(Rc::from).collect();
@@ -123,7 +125,8 @@ pub fn remember_text(text: &str) {
     store(TEXT, text);
 }
 
-/// Saves the key chosen under *One key*, which an address omits along with the learner's own keys.
+/// Saves the key chosen under *One key* in this tab's storage, because an address that omits the
+/// learner's own keys omits this one too.
 pub fn remember_chosen_key(key: &str) {
     store(CHOSEN_KEY, key);
 }

@@ -21,7 +21,8 @@ pub struct Props {
 pub fn Share(props: &Props) -> Html {
     let wants_keys = use_state(|| true);
     let outcome = use_state(|| "");
-    // Keys can be dropped on the page while this is open.
+    // Recompute the links when the setup changes, because a file of keys can be dropped on the page
+    // while this dialog is open.
     let addresses = use_memo(props.setup.clone(), |setup| {
         [true, false].map(|has_keys| setup.to_address(has_keys).ok())
     });

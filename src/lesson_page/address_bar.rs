@@ -19,8 +19,8 @@ impl AddressBar {
         }
     }
 
-    /// Returns the fragment to open with. Any sweep in it is managed by the sweep dialog from now
-    /// on.
+    /// Returns the fragment to open with. If it has a `sweep=` parameter, that is dropped from the
+    /// remembered fragment, because the sweep dialog manages it from now on.
     pub fn take_opening(&mut self) -> String {
         let opening = self.last_fragment.clone();
         if Address::sweep_in(&opening).is_some() {
@@ -35,7 +35,8 @@ impl AddressBar {
     }
 
     pub fn write(&mut self, address: Option<&str>) {
-        // The reader may have followed a link whose `hashchange` has yet to arrive.
+        // Leave the address alone if something else has changed it: the reader may have followed a
+        // link whose `hashchange` has yet to arrive.
         if let Some(address) = address.filter(|_| dom::fragment() == self.last_fragment) {
             self.replace(address);
         }

@@ -100,7 +100,8 @@ fn nodes_for(session: &Session, pane: usize, spec: &CommandSpec) -> Vec<Label> {
         .iter()
         .position(|command| command.usage == spec.usage);
     if let (Some(protocol), Some(index)) = (system.protocol, index) {
-        // A protocol's command is a method of one class.
+        // In a protocol written in Python, a command is a method of one node class, so offer only
+        // that class's nodes.
         let class = &protocol.classes[protocol.commands[index].class];
         nodes.retain(|node| class.nodes.iter().any(|name| **name == **node));
     }
@@ -156,7 +157,8 @@ struct OptionsProps {
 #[component]
 fn Options(props: &OptionsProps) -> Html {
     // Select an option explicitly, because Yew inserts the last one first and the browser would
-    // keep that selected. Skip clients, since a system's own commands seldom apply to them.
+    // keep that selected. Choose the first node that is not a client, since a system's own commands
+    // seldom apply to clients.
     let first = props
         .nodes
         .iter()

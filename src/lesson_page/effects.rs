@@ -51,12 +51,13 @@ impl LessonPage {
         lesson: &OpenLesson,
         effects: Vec<Effect>,
     ) -> bool {
-        // The lead-in plays while the browser is still busy with starting the page.
+        // The lead-in (the part of the run that plays by itself when the page opens) competes with
+        // the page's start-up, so paint each canvas in a task of its own until it is over.
         let is_leading_in = lesson.state.borrow().is_leading_in();
         lesson.player.set_splits_frames(is_leading_in);
         lesson.player.refresh();
-        // Use `matches!` rather than `==`, which would add the comparison of all effects to the
-        // first download.
+        // Use `matches!` rather than `==`, which would link the `PartialEq` code for every kind of
+        // effect into the first download.
         let redraws = effects
             .iter()
             .any(|effect| matches!(effect, Effect::Redraw));
@@ -175,8 +176,8 @@ impl LessonPage {
                 page.send_message(Msg::Voting(loaded));
             }),
             Effect::LoadExperiments => spawn_local(async move {
-                // A failure is ignored here. The next environment passed to the state machine says
-                // whether the code has loaded.
+                // A failed load is ignored here. The state machine learns whether the code has
+                // loaded from the `Environment` that accompanies the next message.
                 let _ = Playground::load().await;
                 page.send_message(Message::ExperimentsLoaded);
             }),

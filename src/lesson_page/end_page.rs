@@ -1,4 +1,5 @@
-//! The page that takes the last step's place, and its entry in the browser's history.
+//! The page that replaces a lesson's last step once the lesson has ended. It adds an entry to the
+//! browser's history, so that Back returns to the last step.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
@@ -24,8 +25,8 @@ impl PageView<'_> {
     }
 }
 
-/// The state of a history entry added for this page. The run's address distinguishes one ending
-/// from another.
+/// The `history.state` that identifies an entry as the end page's. It is the run's address, which
+/// distinguishes one ending from another.
 fn marker() -> JsValue {
     dom::fragment().into()
 }
@@ -48,7 +49,7 @@ pub(super) fn leave_entry() {
 pub(super) fn add_entry(on_back: Callback<()>) -> EventListener {
     let window = dom::window();
     let address = dom::fragment();
-    // A frame shares its history with the page around it.
+    // Add no entry inside an iframe, because that shares its history with the page around it.
     let is_top = window.top().ok().flatten().as_ref() == Some(&window);
     if let Ok(history) = window.history()
         && is_top
@@ -57,7 +58,8 @@ pub(super) fn add_entry(on_back: Callback<()>) -> EventListener {
         let _ = history.push_state(&marker(), "");
     }
     EventListener::new(&window, "popstate", move |_| {
-        // Any other address opens a page of its own.
+        // If the address has changed, the reader has navigated elsewhere, and the root component
+        // opens that page.
         if dom::fragment() == address {
             on_back.emit(());
         }

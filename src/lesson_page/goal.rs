@@ -36,7 +36,8 @@ pub async fn load_goals(slug: Option<String>) -> Result<LoadedActivity, LoadFail
     loader().await?(slug).await
 }
 
-/// Loads an incident's console, which calls `wake` whenever it has recorded a benchmark.
+/// Loads an incident's console. It records benchmarks (the runs that the learner's response is
+/// compared with) in the background, and calls `wake` whenever one ends.
 pub async fn load_incident(slug: String, wake: Callback<()>) -> Result<LoadedActivity, LoadFailed> {
     incident_loader().await?(slug, wake).await
 }

@@ -84,9 +84,10 @@ impl Component for Ink {
             _ if event.buttons() != 1 => self.pen = Pen::Up,
             _ if event.type_() == "pointerdown" => self.pen = Pen::Down(x, y),
             Pen::Down(left, top) if (x - left).abs() + (y - top).abs() > CLICK_PX => {
-                // Capturing the pointer stops the stroke from ending in a click on the element
-                // beneath. The mechanism is exempt: it suppresses that click itself, and needs the
-                // pointer events because the stroke may draw a partition.
+                // Capture the pointer, so that the stroke does not end in a click on the element
+                // beneath. Do not capture it over the cluster's picture (the mechanism), which
+                // suppresses that click itself and needs the pointer events, because the stroke may
+                // draw a partition.
                 let target_element = event
                     .target()
                     .and_then(|target| target.dyn_into::<Element>().ok());

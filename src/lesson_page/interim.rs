@@ -1,4 +1,4 @@
-//! A step's text while the picture is moving. Text that appears later is laid out invisibly, so
+//! A step's text while its run is still playing. Text that appears later is laid out invisibly, so
 //! that nothing shifts when it appears.
 
 use faultline_curriculum::{Inline, Step};

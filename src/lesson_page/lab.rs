@@ -1,5 +1,6 @@
-//! The page's side of a live lab. `static/live/lab/page.js` sends its queries as events, and the
-//! code that answers them loads at the first query.
+//! The page's side of a live lab, in which students work through a lesson at their own pace while
+//! the instructor follows their progress. `static/live/lab/page.js` sends its queries as events,
+//! and the code that answers them loads at the first query.
 
 mod answers;
 

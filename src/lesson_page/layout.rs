@@ -67,15 +67,16 @@ impl PageView<'_> {
             };
             (class, self.heading(), self.sentence())
         };
-        // A stage in a frame of its own comes with its own tools and layout.
+        // An activity that supplies its own stage, such as the studio, also supplies its own tools
+        // and layout.
         let is_plain = activity.stage.is_none();
         let compare_bar = self.compare_bar().filter(|_| is_plain);
         let has_ended = state.shows_end_page();
         let modal = state.panels().modal();
         let modal = modal.filter(|modal| !has_ended || *modal != Modal::Recap);
         let is_covered = state.slide().is_some();
-        // Whether the corner is free for the live room's code. A panel, an incident's console, an
-        // editor or a design would need that space.
+        // Whether the screen's corner is free for the live room's join code. A panel, an incident's
+        // console, an editor or a design would need that space.
         let has_corner = is_plain
             && !(is_covered || state.content().extras().diagnosis.is_some() || state.has_editor())
             && state.panels().open().is_none();
@@ -160,7 +161,8 @@ impl PageView<'_> {
     }
 
     fn main(&self) -> El {
-        // Tests skip the lead-in by going to this time, in milliseconds.
+        // The lead-in is the part of the run that plays by itself when the page opens. Tests skip
+        // it by seeking to this time, in milliseconds.
         let opens_at_ms = self.state.lesson().opening.at / 1_000_000;
         let lead_in = self.state.is_leading_in().then(|| opens_at_ms.to_string());
         el("main")
@@ -281,7 +283,7 @@ impl PageView<'_> {
         let report = self.state.report_on_run();
         let sentence = el("div")
             .class("readout")
-            // The panel of the workspace's first tab.
+            // In the coding workspace, the first tab refers to its panel by this id.
             .id("task")
             // The text may scroll, so it must be focusable for the keyboard to scroll it.
             .child_some(report.map(|report| self.finding(&report).set("tabindex", "0")));

@@ -99,8 +99,9 @@ pub struct Props {
     pub prepared: Prepared,
 }
 
-/// Opens the page on a run that no address can hold, such as a practice problem or a node's test.
-/// The guest supplies any recording that the run needs.
+/// A callback that opens the page on a run that does not come from the address, such as a practice
+/// problem or a test of the reader's own node. The page does not ask the engine to record such a
+/// run, so the guest must supply any recording that it needs.
 #[derive(Clone)]
 pub struct Guest(Rc<Opener>);
 
@@ -118,11 +119,14 @@ pub struct LessonPage {
     rehearsal: Option<Rehearsal>,
     /// Counts updates, so that the workspace's components know when to read the run again.
     revision: u64,
-    /// The activity's renderer, once it has loaded. The tools that record programs load likewise.
+    /// The renderer of the activity (a goal, an incident, the studio or the like that takes over
+    /// the page), once it has loaded. The next two fields are also `None` until their code has
+    /// loaded.
     draw_activity: Option<DrawActivity>,
     code_tools: Option<&'static CodeTools>,
     draw_vote: Option<vote::Draw>,
-    /// The notice on a run that was opened from a chart.
+    /// The notice with a link back to a sweep's chart, if this run was opened from one of its
+    /// points.
     way_back: Html,
     /// The sweep's chart that is on the stage, if any.
     staged_chart: StagedChart,
@@ -211,7 +215,8 @@ async fn opened(lesson: LessonEntry, address: Address, is_converted: bool) -> Op
                 return Ok((opened, Some(start)));
             }
             if !lesson.is_in_course() {
-                // A toolbar that arrived after the first frame would push the stage down.
+                // Load the playground's toolbar now, because it would push the stage down if it
+                // arrived after the first frame.
                 let _ = playground::Playground::load().await;
             }
             Ok((opened, None))
@@ -240,7 +245,7 @@ pub enum Msg {
     Act(remote::Act),
     /// The run has been opened, or could not be.
     Opened(Box<Opened>),
-    /// Render the part with this index off screen, as a warm-up.
+    /// Render the piece of the page with this index in `rehearsal::PARTS` off screen, as a warm-up.
     Rehearse(usize),
     /// The lesson is to be loaded once more.
     Retry,

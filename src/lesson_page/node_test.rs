@@ -77,7 +77,8 @@ impl Component for Page {
             Err(why) => {
                 // static/test/page.js displays this message.
                 let _ = Reflect::set(&dom::window(), &"steppingProblem".into(), &why.into());
-                // Replaced, so that Back does not lead here again.
+                // Replace this history entry, so that Back does not return to the address that
+                // failed to open.
                 dom::replace_fragment(ADDRESS);
                 dom::go(ADDRESS);
             }

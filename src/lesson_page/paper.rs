@@ -121,7 +121,8 @@ fn pages(html: String) -> Html {
         .into()
 }
 
-/// The lesson as it opens, which gives no answer away; none if a program would have to run first.
+/// A session at the lesson's opening moment, which the worksheet shows because it gives no answer
+/// away. `None` if a program would have to run first.
 fn opening(lesson: &Lesson, current: &Session) -> Option<Session> {
     let run = Some(lesson.opening.clone()).filter(|run| run.code.is_empty())?;
     let mut session =

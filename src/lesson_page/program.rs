@@ -63,7 +63,9 @@ impl PageView<'_> {
         if !state.session().needs_recording() {
             return None;
         }
-        // A visible editor reports short waits itself, so only a wait for the build is shown here.
+        // In a lesson about the learner's program, the editor shows the recording's progress
+        // itself. The stage then shows only the long wait for a development server to build the
+        // engine.
         if !state.lesson().has_protocol && !state.content().is_playground() {
             return tools.map(|tools| (tools.awaiting_build)());
         }

@@ -38,7 +38,8 @@ pub struct Props {
     lesson: LessonRef,
     progress: Rc<Progress>,
     chosen_path: &'static ChosenPath,
-    /// Set if only the main part has ended.
+    /// Set if the learner has finished only the lesson's main part, and its optional "Go deeper"
+    /// steps are still ahead.
     main_part: Option<MainPart>,
     theme: &'static Theme,
     on_deeper: Callback<MouseEvent>,
@@ -102,7 +103,8 @@ pub(super) fn for_presenter(props: &Props) -> El {
         .child(next_links.child_some(pages::page_button(page, &on_page)))
 }
 
-/// The questions come first, because the recap would give their answers away.
+/// The phase of the end page. The closing questions come before the recap, which would give their
+/// answers away.
 enum Phase {
     Loading,
     Asking(Rc<[QuizQuestion]>),
@@ -239,7 +241,8 @@ fn recap(props: &Props) -> El {
     let lesson = &props.lesson;
     let outline = outline();
     let outline = outline.lesson(&lesson.0.slug);
-    // The notes on the sources may give away what the optional steps ask.
+    // While optional steps are still ahead, collapse the further reading, because its notes may
+    // give away their answers.
     let reading = match props.main_part {
         Some(_) => el("details").child(el("summary").text("Further reading")),
         None => el("section").child(el("h3").text("Further reading")),
@@ -337,8 +340,8 @@ fn next_links(props: &Props, (next, other): Next) -> El {
         .child_some(other)
 }
 
-/// The next lesson of the kind that the learner has just taken, optional or not, and a link to the
-/// other kind if the course forks here.
+/// The next lesson, and a second link if the course forks here. When an optional lesson follows, it
+/// comes first only if this lesson is optional too. Otherwise the next core lesson comes first.
 fn next_in_course(lesson: LessonEntry) -> (Option<LessonEntry>, Option<El>) {
     let is_optional = |lesson: &LessonEntry| outline().is_optional(&lesson.0.slug);
     let mut later =

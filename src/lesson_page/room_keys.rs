@@ -53,7 +53,7 @@ fn RoomKeys(props: &Props) -> Html {
             show.set(false);
         }
     });
-    // Otherwise closing a panel or a vote with Escape would also leave full screen.
+    // Capture Escape, or using it to close a panel or a vote would also leave full screen.
     use_effect_with((), |()| {
         dom::hold_escape(true);
         || dom::hold_escape(false)

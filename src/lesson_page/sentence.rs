@@ -131,8 +131,9 @@ impl PageView<'_> {
                 .state("aria-busy", true)
                 .on_click(self.presses(Press::Onward)),
             MainButton::SkipAhead => button().on_click(self.link.callback(|_| Message::SkipAhead)),
-            // The key makes this a new element without the focus, so that an extra Enter does not
-            // restart.
+            // This button replaces the one that the reader has just pressed. Its own Yew key makes
+            // it a new element without the focus, so that an extra Enter does not restart the
+            // lesson.
             MainButton::StartAgain => button().key("again").on_click(self.presses(Press::Again)),
             MainButton::Answers(options) => el("div")
                 .class("answers")

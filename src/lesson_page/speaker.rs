@@ -61,8 +61,8 @@ impl SpeakerLink {
         self.0.replace(window).is_none()
     }
 
-    /// Sends the speaker's window a cue. If the tools have not loaded yet, a later heartbeat sends
-    /// it.
+    /// Sends the speaker's window a cue, which holds everything that it displays. If the code for
+    /// that has not loaded yet, this starts loading it, and the cue is sent at a later heartbeat.
     pub fn update(&self, state: &LessonState, chart: &StagedChart) {
         static TOOLS: OnceLock<&Tools> = OnceLock::new();
         let Some(window) = self.window() else {

@@ -96,7 +96,8 @@ impl Stages {
             .as_ref()
             .is_some_and(|watch| watch.is_of(&results, panes))
         {
-            // A brief moves the whole stage into its board, and back.
+            // A design brief shows the stage inside the studio's board, so the container is a new
+            // element when a brief starts or ends, and must be observed afresh.
             if self.watched.replace(container.clone()).as_ref() != Some(&container) {
                 self.observers = None;
             }

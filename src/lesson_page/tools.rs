@@ -183,7 +183,8 @@ lazy! { code_tools:
 impl Lazy for CodeTools {
     async fn load() -> Result<&'static Self, LoadFailed> {
         let tools = load_code().await;
-        // The editor and the recorder each begin in a task of their own, after the page.
+        // Wait for a timer, so that the editor and the recorder each start in a task of their own,
+        // after the page has rendered.
         dom::defer_update().await;
         tools
     }

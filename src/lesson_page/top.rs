@@ -44,8 +44,8 @@ impl PageView<'_> {
                 .id(id)
                 .on_click(self.presses(press))
         };
-        // Once shown, the control stays, so that it does not vanish under a reader who has just
-        // pressed it.
+        // Keep Undo visible while there is something to redo, so that it does not vanish under the
+        // pointer when the last change is undone.
         let can_undo = session.can_undo();
         let can_redo = session.can_redo();
         let undo = (can_undo || can_redo)

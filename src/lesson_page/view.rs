@@ -62,7 +62,8 @@ impl<'a> PageView<'a> {
     }
 }
 
-/// An activity with its markup, which load together.
+/// An activity (a goal, an incident, the studio or the like that takes over the page) and the
+/// function that renders it. They are loaded together.
 pub struct LoadedActivity {
     pub activity: Box<dyn Activity>,
     pub draw: DrawActivity,
@@ -78,7 +79,8 @@ pub struct Screen {
     /// A header in place of the lesson's.
     pub top: Option<Html>,
     pub heading: Html,
-    /// The stage within a frame of its own, which also has the controls of a comparison.
+    /// Markup that wraps the stage and replaces the plain one, such as the studio's board. It must
+    /// include its own controls for comparing runs.
     pub stage: Option<Html>,
     pub card: Html,
     pub sentence: Html,

@@ -43,7 +43,8 @@ impl PartialEq for CheckedSweep {
 pub struct Props {
     pub sweep: CheckedSweep,
     pub theme: &'static Theme,
-    /// Passes a notice that leads back to the chart to the page of a point's run.
+    /// Used when a point is clicked, to pass a "Back to the chart" notice to the page that opens
+    /// that point's run.
     pub handover: &'static Handover,
     /// The URL fragment for "Back to the chart" in a point's run; `None` uses the current one.
     #[prop_or_default]
@@ -255,7 +256,8 @@ impl Figure {
             .home
             .clone()
             .unwrap_or_else(|| format!("#{}", dom::fragment()));
-        // The browser's own Back button leads there too.
+        // Put the chart's address in the current history entry, so that the browser's Back button
+        // also returns to the chart.
         dom::replace_fragment(&home);
         let notice = el("nav")
             .class("notice way-back")

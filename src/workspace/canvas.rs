@@ -505,7 +505,8 @@ impl Canvas {
         }
         let (x, y) = (f64::from(text.at.x), f64::from(text.at.y));
         let content = list.str(text.content);
-        // Neighbouring shapes rely on the width that the text was laid out with.
+        // Limit the text to the width that the layout assumed for it, because neighbouring shapes
+        // were placed by that width.
         let max_width = f64::from(measure::width(content, text.size, text.weight, text.family));
         if text.halo {
             self.stroke_with(theme.paper, 1.0);

@@ -133,7 +133,7 @@ fn sample_interval(session: &Session) -> Span {
 /// is not squeezed against the edge. It grows in round steps, because each change means sampling
 /// again.
 fn axis_end(session: &Session) -> Time {
-    // The axis of a run that has yet to begin would be one nanosecond long.
+    // If nothing has been computed yet, the axis would be one nanosecond long, so use one second.
     if computed_until(session) == Time::ZERO {
         return Time::from_secs(1).min(session.end());
     }

@@ -99,7 +99,7 @@ pub struct Props {
     pub lesson: LessonRef,
     /// The editor's position.
     pub layout: Layout,
-    /// The test's case that is on the stage.
+    /// The test case whose run is on the stage, if any.
     pub case: Option<TestCase>,
     /// The state that outlives the editor.
     pub code_state: &'static CodeState,
@@ -131,7 +131,7 @@ struct Code {
     tab: tabs::Tab,
     /// The tab to return to once the error is fixed.
     tab_before_error: Option<tabs::Tab>,
-    /// The step whose task was last brought forward.
+    /// The step at the last update. When the step changes, the Task tab is selected again.
     step: usize,
     /// The learner has pressed Run, and the outcome has yet to come.
     awaits_run: bool,
@@ -145,8 +145,8 @@ struct Code {
     load: Option<Timeout>,
     engine_status: EngineStatus,
     last: kept::RunOutcome,
-    /// The editor's text when the last run ended. A syntax check of that same text would reveal
-    /// less than the run did.
+    /// The editor's text when the last run ended. A syntax check of that same text is ignored,
+    /// because it would replace the run's more informative outcome.
     last_run_text: String,
     check_timer: Option<Timeout>,
     /// Recent designs, rankings, and runs with other seeds.
@@ -173,8 +173,8 @@ enum Msg {
     Load(usize),
     /// Show a program that the reader wrote before.
     Design(String),
-    /// A program was restored automatically, so the learner may wrongly assume that the stage runs
-    /// it.
+    /// A program from a backup was put in the editor automatically. The status bar then says if the
+    /// stage is running a different program.
     Resumed,
     /// Restore a version from the history.
     Restore(String),
@@ -346,7 +346,8 @@ impl Component for Code {
                 editor::Event::Download => Msg::Download,
             });
             self.editor = Editor::new(&host, &self.text, self.file.api(), notify);
-            // Someone who has opened the panel wants to write; elsewhere the editor is always there.
+            // Take the focus only in the Code panel, which the reader has opened in order to type.
+            // In the other layouts the editor appears without being asked for.
             takes_focus = *layout == Layout::Column;
             self.mark_error();
             self.sent_highlight = None;
@@ -365,7 +366,8 @@ impl Component for Code {
         if std::mem::take(&mut self.wants_tests) {
             editor.run_tests();
         }
-        // Another layout may have scrolled the line out of view.
+        // Send the highlight again when the layout changes, because that may have scrolled its line
+        // out of view.
         let current_highlight = Some((self.highlight.clone(), *layout));
         if self.sent_highlight != current_highlight {
             let Origin { line, note } = self.highlight.clone().unwrap_or_default();
@@ -388,7 +390,7 @@ impl Component for Code {
         if is_replaced || is_run {
             self.check_timer = None;
         }
-        // The editor also reports a text that we have just given it.
+        // CodeMirror also reports a change when we set its text ourselves, which is not an edit.
         let is_edit = matches!(&msg, Msg::Text(text) if *text != self.text);
         if is_replaced || is_edit || is_run {
             self.is_from_link = false;
@@ -403,7 +405,8 @@ impl Component for Code {
         }
         match msg {
             Msg::LoadEditor => {
-                // A phone hides the program beside the stage until a step is about it.
+                // A phone hides the program beside the stage until a step is about it. While it is
+                // hidden, keep postponing the load.
                 let is_hidden = matches!(ctx.props().layout, Layout::Beside { .. })
                     && dom::document()
                         .get_element_by_id("program")
@@ -676,7 +679,8 @@ impl Code {
         self.display(text);
     }
 
-    /// At an exercise, a program from a backup takes the starter's place.
+    /// If a backup has just restored this exercise's program, and the editor holds only a text that
+    /// the lesson supplied, shows the restored program instead.
     fn open_restored(&self, ctx: &Context<Self>) {
         if self.exercise(ctx).is_some()
             && !ctx.props().workspace.presenting

@@ -106,7 +106,8 @@ impl Component for Content {
                 self.completions.clear();
                 self.console.enter(&text);
                 self.turn(ctx);
-                // A queued line would wait for ever behind a command whose time is paused.
+                // A queued line waits for the running command, which finishes only as virtual time
+                // advances. Resume playback, or it would wait for ever.
                 let player = &ctx.props().workspace.player;
                 if self.console.queued().next().is_some() && !player.playing() {
                     player.play_until(player.read(Session::end));

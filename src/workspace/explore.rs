@@ -176,7 +176,8 @@ impl Component for Explore {
             .class("kinds")
             .set("aria-labelledby", "search-faults")
             .children(kinds.iter().map(fault));
-        // Folded away, so that nobody takes these for switches of the run's own network.
+        // Collapse the checkboxes, so that nobody mistakes them for switches that inject faults
+        // into the run on the stage.
         let faults = el("details")
             .child(
                 el("summary")
@@ -220,7 +221,8 @@ impl Explore {
         let pane = self.pane;
         let mut run = workspace.player.read(|session| session.undisturbed(pane));
         if !run.protocol.is_empty() {
-            // Playing on would record the run again, and slow the search down.
+            // Pause, because further playback would have the engine record more of the run, which
+            // slows the search down.
             workspace.intend(Intent::Hold);
             // Use the usual duration, because the playground's timeline grows automatically and
             // long Python runs are slow.
@@ -298,7 +300,8 @@ impl Explore {
         }
         let faults = request.faults.unwrap_or_default();
         puzzles::show_answer(workspace, &mut self.puzzles, self.pane, found, faults);
-        // A protocol or a design shows its violation on the stage, which the controls would push away.
+        // Scroll to the search's result, except for a Python protocol or a design. Those show the
+        // violation on the stage, so keep that in view instead.
         if run.protocol.is_empty() && !workspace.player.read(Session::system).takes_design() {
             dom::reveal_soon(".explore")
         } else {
@@ -355,8 +358,8 @@ impl Explore {
                 None => format!("{tried} and found no counterexample."),
             },
             (State::Over, Some(found)) => {
-                // A search of a protocol may have given its nodes commands too, whereas the
-                // studio's own commands are all faults.
+                // Count only the faults. For a Python protocol, the counterexample may also contain
+                // ordinary commands to nodes. For a design, every command is a fault.
                 let commands = found.commands.iter();
                 let faults = commands
                     .filter(|(at, text)| has_design || TimedCommand::new(*at, text).is_fault());

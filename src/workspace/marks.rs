@@ -31,7 +31,8 @@ const GROUP_WITHIN: f64 = 48.0;
 
 /// The properties violated up to the cursor, each with the time of its violation.
 fn violations(session: &Session) -> Vec<(u64, &'static str)> {
-    // The studio counts violations in its results. Marks for them would hide the fault just before.
+    // Show no marks in the studio. Its results already count the violations, and a mark would cover
+    // that of the fault just before it.
     if session.system().takes_design() {
         return Vec::new();
     }
@@ -116,7 +117,7 @@ fn Marks(props: &Props) -> Html {
             }
         });
     }
-    // A window can change its size while the run stands still.
+    // Re-render when the list is resized, because nothing else would while the run is paused.
     let list = handles.list.clone();
     let redraw = use_force_update();
     use_effect_with((), move |()| {

@@ -36,8 +36,8 @@ pub use side_picture::{FrameTask, SidePicture};
 /// The minimum and maximum intervals between component updates while time runs.
 const UPDATE_EVERY_MS: f64 = 125.0;
 const UPDATE_EVERY_MAX_MS: f64 = 500.0;
-/// Updates may delay frames for at most this share of the time, or the text would slow down the
-/// animation.
+/// The largest share of time by which component updates may delay frames. Updates are spaced out to
+/// stay within it, so that re-rendering the page's text does not slow the animation.
 const UPDATE_SHARE: f64 = 0.04;
 
 /// A session that is being shown.
@@ -251,8 +251,9 @@ impl Player {
             .map(|surface| read(&surface.list))
     }
 
-    /// Registers a side picture. `work` is called in every frame in which the stage is painted, and
-    /// on request, and returns whether it needs another frame. It may read the player.
+    /// Registers a side picture: a view beside the stage, such as the space-time diagram or the
+    /// log. `work` is called in every frame in which the stage is painted, and on request, and
+    /// returns whether it needs another frame. It may read the player.
     pub fn add_side_picture(&self, work: impl FnMut(FrameTask) -> bool + 'static) -> SidePicture {
         let slot = Rc::new(Slot::new(Box::new(work)));
         let mut inner = self.0.borrow_mut();
@@ -363,7 +364,7 @@ fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
         if *may_skip && slot.is_skipping_frames(now_ms) {
             slot.follow();
         } else if on_change.is_some() {
-            // An update is enough work for one frame, so side pictures wait for the next.
+            // This frame already re-renders the components, so side pictures wait for the next.
             slot.dirty.set(true);
         } else {
             extra_work = Extra::SidePictures;
@@ -403,7 +404,8 @@ impl Inner {
         let owner = self.owner.borrow();
         let playback = owner.playback();
         let slots = || self.side_pictures.iter().filter_map(Weak::upgrade);
-        // On a phone, the stage may be off screen while its run is edited.
+        // Keep running frames while the run is being replayed or computed, even if the stage is off
+        // screen, as it may be on a phone while the reader changes the run.
         let visible = self.visible
             || playback.session().is_catching_up()
             || playback.is_computing()
@@ -465,7 +467,8 @@ impl Inner {
         let captions = playback.caption_count();
         playback.advance(tick, dom::clock_ms);
         if playback.session().is_catching_up() && !self.dirty && has_just_painted {
-            // The clock already shows the destination, and any rendering would hold up the replay.
+            // The run is being replayed up to the cursor, whose time the clock already shows. Skip
+            // painting, which would hold up the replay.
             return FrameOutcome {
                 has_painted: false,
                 is_update_due: was_computing && self.take_update_if_due(now_ms),

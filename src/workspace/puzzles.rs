@@ -39,8 +39,8 @@ pub fn keep_best(session: &Session) {
     confirm(session, &puzzles);
 }
 
-/// Notes which of the learner's best scores the run on the stage reproduces in this version of the
-/// course.
+/// Marks each stored best score that the run on the stage reproduces as valid in this version of
+/// the course. An unmarked score is labelled as coming from an earlier version.
 pub fn confirm(session: &Session, puzzles: &Puzzles) {
     let faults_needed = |tried: &Tried| {
         let attempt = tried.puzzle.attempt(session)?;

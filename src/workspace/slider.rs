@@ -82,8 +82,8 @@ impl Slider {
 
     fn slide(&mut self, props: &Props, stop: usize) {
         let stop = stop.min(props.stops.len().saturating_sub(1));
-        // If a value is refused, the thumb stays behind the pointer. Do not resend that value at
-        // every pixel.
+        // If a value is refused, the thumb does not move, so each further pixel of the drag would
+        // send the same stop again. Ignore those repeats.
         let is_repeated = self.follows_pointer && self.reached == Some(stop);
         if stop as f64 != self.position(props) && !is_repeated {
             self.reached = Some(stop);

@@ -12,7 +12,8 @@ use yew::prelude::*;
 use super::charts::drawn::{ChartCanvas, Frame};
 use crate::app::el::{El, el};
 
-/// The slider's positions. Stops may be unevenly spaced, so it has far more positions than pixels.
+/// The number of positions of the range input. Stops may be unevenly spaced, so it has far more
+/// positions than pixels, which lets the thumb line up with each stop on the chart.
 const POSITIONS: f32 = 1_000_000.0;
 /// How near to a point a click counts as on it, in the picture's units.
 const HIT_RADIUS: f32 = 16.0;
@@ -99,7 +100,8 @@ fn with_pointer(
     let leave = hovered.setter();
     plot.on_click(on_click.into())
         .on_pointer_move(Callback::from(move |event: PointerEvent| {
-            // Content that appears under a finger makes Safari swallow the tap.
+            // Show the hover ring only for a mouse, because Safari swallows a tap if content
+            // appears under the finger.
             enter.set(point_at(&event).filter(|_| event.pointer_type() == "mouse"));
         }))
         .on_pointer_leave(Callback::from(move |_| leave.set(None)))

@@ -181,7 +181,8 @@ impl Component for Content {
             tip: self.tip.clone(),
         };
         self._listeners = pointer::listen(&handlers, &canvas, overview_canvas.as_ref());
-        // The text beside the diagram is known only now.
+        // Render again, because the diagram's label and buttons depend on the data that was just
+        // fetched.
         ctx.link().send_message(Msg::Refresh);
     }
 

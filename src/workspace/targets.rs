@@ -1,4 +1,5 @@
-//! Makes the stage's targets reachable by pointer, finger, keyboard and screen reader.
+//! Makes the stage's targets (the parts of its picture that can be clicked, such as nodes and
+//! messages) reachable by pointer, finger, keyboard and screen reader.
 //!
 //! Pointer events are tested against the picture's own targets, wherever they are in this frame.
 //! For the keyboard and for screen readers, buttons lie over the picture. One at a time is a tab

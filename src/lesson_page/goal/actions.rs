@@ -73,8 +73,8 @@ impl GoalView<'_> {
                     .set("title", "A link to your solution, to share or hand in"),
             );
         }
-        // On a phone the main button appears where the answer was, so a double tap would skip the
-        // feedback.
+        // On a phone the main button appears where the chosen answer was. Ignore the second tap of
+        // a double tap, which would press it and skip the feedback.
         let follows_answer = page.fills_phone() && active.board().feedback.is_some();
         let advance = page.presses(Press::Onward);
         let on_click = yew::Callback::from(move |event: MouseEvent| {

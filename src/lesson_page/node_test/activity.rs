@@ -55,7 +55,8 @@ impl Activity for TestActivity {
 
     fn allows_panel(&self, panel: Panel) -> bool {
         match panel {
-            // The terminal would wait for time beyond the end of the test.
+            // A test's timeline cannot be extended, so a terminal command could wait for an answer
+            // beyond its end.
             Panel::Terminal => false,
             Panel::Settings => self.has_module(),
             _ => true,

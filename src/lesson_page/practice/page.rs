@@ -45,7 +45,8 @@ pub struct Page {
 
 pub struct CurrentProblem {
     problem: Rc<Problem>,
-    /// The topics of the mix; none if only the problem's own is being practised.
+    /// The topics that problems are drawn from in mixed practice; `None` if only this problem's
+    /// topic is being practised.
     mix: Option<Pool<'static>>,
     guest: Guest,
     /// The number of the request that produced this problem, so that each problem gets a new page.
@@ -127,7 +128,8 @@ impl Component for Page {
                         id: current_problem.problem.id.clone(),
                         is_mixed: current_problem.mix.is_some(),
                     };
-                    // Replaced, so that Back leads out of the practice however long it has gone on.
+                    // Replace the address instead of adding a history entry for each problem, so
+                    // that one press of Back leaves the practice.
                     dom::replace_fragment(&route.to_string());
                     self.fragment = dom::fragment();
                 }
@@ -284,7 +286,8 @@ fn guest(
         let opened = ((lesson, Extras::default()), session, Vec::new());
         page.open(ctx, opened, Some(activity));
         dom::set_title(&title);
-        // A phone's keyboard would cover the picture, and a presenter needs the letter keys.
+        // Focus the answer field, except on a touch screen, whose keyboard would cover the picture,
+        // and for a presenter, who needs the letter hot-keys.
         if takes_typing && !ctx.props().site.is_presenting && !dom::matches("(pointer: coarse)") {
             page.pending_focus = Some(Control::FirstOffer);
         }

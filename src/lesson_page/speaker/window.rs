@@ -45,8 +45,8 @@ struct Props {
 struct Speaker {
     cue: Option<Box<Cue>>,
     unanswered: u32,
-    /// The option and the vote total that were typed last, kept until the lesson confirms them.
-    /// Otherwise an older cue would overwrite the digits.
+    /// The option and the vote total that the speaker typed last, kept until a cue from the lesson
+    /// contains that total. Otherwise a cue that was already in flight would overwrite the digits.
     typing: Option<(usize, u16)>,
     stopwatch: Stopwatch,
     shows_keys: bool,
@@ -82,8 +82,8 @@ impl Component for Speaker {
         dom::document().set_title(TITLE);
         spawn_local(async { _ = load_style(vote::browser::STYLE).await });
         let link = ctx.link().clone();
-        // Digits always count raised hands here, because the first may arrive before the cue that
-        // starts the vote.
+        // Always treat digit keys as votes by raised hand here, because the speaker may press one
+        // before the cue that starts the vote has arrived.
         let mode = Mode {
             has_letters: ctx.props().has_letter_keys,
             has_vote: true,

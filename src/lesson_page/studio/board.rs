@@ -92,7 +92,8 @@ impl StudioView<'_> {
     fn zoom(&self) -> Option<El> {
         let board = self.studio.board();
         let design = self.studio.design();
-        // In a brief or on a projector, the picture fills the corners that the buttons would take.
+        // In a brief or on a projector, the zoom buttons would cover the picture's corners, so they
+        // are hidden there if the design fits without zooming.
         let rules = self.studio.rules();
         let is_cramped = self.page.state.is_presenting() || !rules.is_free();
         if !rules.allows_branches() || is_cramped && board.fits_unzoomed(design) {
@@ -123,8 +124,8 @@ impl StudioView<'_> {
 
     fn buttons(&self) -> Option<El> {
         let state = self.page.state;
-        // Partitioning and *Faults* act on single machines and messages, which the buttons would
-        // cover.
+        // Hide the buttons while partitioning or while *Faults* is open. The reader then has to
+        // click single machines and messages, which the buttons would cover.
         if state.selection().is_partitioning() || state.panels().open() == Some(Panel::Faults) {
             return None;
         }
@@ -164,8 +165,9 @@ impl StudioView<'_> {
                     rect.width * x_scale,
                     rect.height * y_scale
                 );
-                // Unless this item accepts the drop, a part dragged from the palette may just be
-                // passing over it.
+                // If the pointer leaves a part with its button held, the reader is probably trying
+                // to drag that part, and is told that the layout is automatic. Skip this during a
+                // drag from the palette, which may just be passing over the part.
                 let is_free = studio.board().accepts(item).is_none();
                 let on_leave = self.sender.0.batch_callback(move |event: PointerEvent| {
                     (is_free && event.buttons() == 1)

@@ -1,4 +1,5 @@
-//! Throughput, latency and anomalies over time, with the design before the last edit behind them.
+//! Charts of throughput, latency and anomalies over time. Behind each are the results of the other
+//! pane's design or, if there is none, of the design before the last edit.
 
 use std::rc::Rc;
 

@@ -1,4 +1,5 @@
-//! The outcomes of the requests in each drill of *Test my design*.
+//! The table of drills in *Test my design*. Each drill is a run with a fault, and its row shows how
+//! the requests fared.
 
 use faultline_page::studio::StudioMessage;
 use faultline_page::studio::test::Test;

@@ -115,7 +115,9 @@ impl Props {
             }
         }
         let offers = part.map_or_else(|| self.offers(), |part| self.additions(part));
-        // The remedies for a troublesome dependency are in its settings, so they come first.
+        // The offers to add parts normally come first. On a call that has the `optional` or
+        // `pass_key` setting, the settings come first instead, because they are the remedies for a
+        // troublesome dependency.
         let (above, below) = if settings
             .iter()
             .any(|setting| setting.is_main && matches!(setting.spec.name, "optional" | "pass_key"))
@@ -240,7 +242,8 @@ impl Props {
         };
         let is_database = self.design.parts[part].kind == Kind::Database;
         let addition = |&(kind, label): &(Kind, &'static str)| {
-            // A database's cache goes beside a service that reads from it.
+            // A cache for a database attaches to a service that reads from it, so the database
+            // itself is not given as the place.
             let place = (!is_database || kind != Kind::Cache).then_some(self.item);
             self.allows(&Edit::Add(kind, place))
                 .then(|| self.offer(kind, label, place))

@@ -20,7 +20,8 @@ pub struct Props {
     pub kinds: Vec<Kind>,
     pub used_up: Vec<Kind>,
     pub pointer: Option<Pointer>,
-    /// If there is a button for the zones: whether they are selected, and whether they were last.
+    /// Set if the palette has a *Zones* button. Holds whether the zones are selected now, and
+    /// whether they are the item that was selected last.
     pub zones: Option<[bool; 2]>,
     pub sender: Sender,
 }

@@ -138,8 +138,8 @@ impl StudioView<'_> {
         })
     }
 
-    /// The button that follows a request. Its label refers to the commentary only in the free
-    /// studio, since a brief has no commentary.
+    /// The button that follows a request. In the free studio, its label may refer to the request
+    /// that the commentary mentions. A brief has no commentary, so there the label is generic.
     pub fn follow_button(&self) -> El {
         let explanation = self.studio.explanation();
         let (label, subject) = match explanation.follow {

@@ -40,7 +40,8 @@ extern "C" {
     fn query_locks() -> Result<Promise, JsValue>;
 }
 
-/// Whether this is the editor's preview or a student's run, which must leave the room alone.
+/// Whether this page is in a frame that shows the editor's preview or replays a student's run. Such
+/// a page must not connect to the live room.
 fn is_replay() -> bool {
     let frame = dom::window().frame_element().ok().flatten();
     frame.is_some_and(|frame| frame.has_attribute("data-replay"))

@@ -1,4 +1,4 @@
-//! The live room's code on the projector.
+//! The live room's join code on the projector.
 
 use faultline_page::vote::Room;
 use faultline_view::plural::pluralise;
@@ -68,7 +68,8 @@ pub fn large(room: &Room, on_press: &Callback<Press>) -> Html {
     html! { <Dialog id="invitation" title="Join the room" {content} {on_close} /> }
 }
 
-/// The room's code. A broker's address at its end is shown in small type.
+/// The room's join code. If it ends with `@` and the address of a message broker, that part is
+/// shown in small type.
 fn code(room: &Room) -> El {
     let (code, broker) = room
         .code

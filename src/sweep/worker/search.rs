@@ -1,5 +1,5 @@
-//! The fault search for a design. The Python engine, which searches every other system, leaves the
-//! studio out.
+//! The fault search for a studio design. Other systems are searched in the Python engine's worker,
+//! but that does not include the studio, so designs are searched in this worker.
 
 use std::cell::RefCell;
 

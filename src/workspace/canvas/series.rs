@@ -23,7 +23,7 @@ impl Canvas {
         };
         let scale = self.density * self.zoom;
         self.transform(scale / f64::from(SUBPIXELS));
-        // plotters puts the opacity into the colour.
+        // Reset the context's opacity, because plotters includes the opacity in each colour.
         self.fade(1.0);
         for shape in shapes {
             self.series_shape(&mut backend, list, theme, shape);

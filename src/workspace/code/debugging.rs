@@ -20,7 +20,8 @@ pub struct DebuggerState {
     pub is_open: bool,
     /// The pane and the run that were last sent to the editor.
     last_sent: Option<(usize, RecordingRequest)>,
-    /// The evidence to open on, until it has been sent to the editor; empty for the nearest call.
+    /// A pending request to open the debugger, kept until it has been sent to the editor. It holds
+    /// a failure's evidence as JSON, or is empty to open at the call nearest the cursor.
     opening: Option<String>,
 }
 

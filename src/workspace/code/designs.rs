@@ -1,4 +1,5 @@
-//! The reader's last designs, where a system compares what programs build.
+//! The table of the reader's recent designs, for systems that compare programs by their metrics. A
+//! design here is a program with the metrics of its run.
 
 use faultline_page::program::luck::VERDICT;
 use faultline_run::designs::{Design, Designs};

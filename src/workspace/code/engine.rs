@@ -17,7 +17,8 @@ use crate::app::{dom, warm_up};
 
 /// A recording that has taken this long is cancelled when a newer one is requested.
 const CANCEL_AFTER_MS: f64 = 700.0;
-/// A run that took longer than this to fail is not repeated for the stage.
+/// When a program fails, its run is recorded again up to the error, so that the stage can show it.
+/// This is skipped if the run took longer than this to fail.
 const REPEAT_MAX_MS: f64 = 10_000.0;
 
 /// The outcome of a recording.
@@ -56,7 +57,8 @@ struct Job {
     callback: Callback<Outcome>,
     /// The program's error, kept while the run is recorded again up to that error.
     fault: Option<ProgramError>,
-    /// A copy of the run, on which the recording is first played up to this time.
+    /// A copy of the run, and a time. As a warm-up, the recording is played on the copy up to that
+    /// time before it is delivered.
     rehearsal: Option<(Session, Time)>,
 }
 
@@ -98,7 +100,8 @@ pub fn record(recording: RecordingRequest, callback: Callback<Outcome>) {
                 client.next = Some((recording, callback));
                 return false;
             }
-            // The worker may be busy with a syntax check, which a run does not wait for either.
+            // The worker is busy with a slow recording or a syntax check. The new run waits for
+            // neither, so replace the worker.
             _ if is_busy => client.replace_worker(),
             _ => {}
         }
@@ -136,7 +139,8 @@ pub fn prepare() {
     });
 }
 
-/// Has the worker keep its live run at the cursor, ready for a move.
+/// Tells the worker where the cursor is. The worker keeps its own copy of the run at that time, so
+/// that it can quickly record a change that the learner makes there.
 pub fn follow(cursor_nanos: u64) {
     CLIENT.with_borrow(|client| {
         if let Some(wire) = &client.wire {
@@ -145,7 +149,8 @@ pub fn follow(cursor_nanos: u64) {
     });
 }
 
-/// Lets the recording that failed last be asked for again, now that its run has been taken back.
+/// Allows the last failed request to be recorded again; `record` otherwise ignores a repeat of it.
+/// Call this once the change that caused the failure has been undone.
 pub fn forget_failure() {
     CLIENT.with_borrow_mut(|client| client.failed = None);
 }
@@ -320,7 +325,8 @@ fn failed(failure: Failure) {
             // too.
             client.end_worker();
         }
-        // A job that was queued behind the failed request is not to blame.
+        // If the failure belongs to an earlier request, the current job was only queued behind it,
+        // so start that job again instead of failing it.
         if let Some(job) = &client.job
             && ![0, job.id].contains(&failure.id)
         {
@@ -362,7 +368,8 @@ impl Client {
         });
     }
 
-    /// Asks for the failed job's run up to its error; false if that is not worth the wait.
+    /// Asks the engine to record the failed job's run again, up to its error. Returns false if that
+    /// is not worth the wait, such as when the run was slow or a newer request is waiting.
     fn record_until(&mut self, fault: &ProgramError) -> bool {
         let (Some(job), Some(wire), None) = (&mut self.job, &mut self.wire, &self.next) else {
             return false;

@@ -22,7 +22,8 @@ impl Code {
     pub(super) fn run_tests(&mut self, ctx: &Context<Self>) {
         self.wants_tests = true;
         self.is_maximised = false;
-        // A learner who has chosen the output is debugging with print().
+        // Switch to the Tests tab, unless the learner has chosen the Output tab, which suggests
+        // that they are debugging with `print()`.
         if self.tab_before_error.take().unwrap_or(self.tab) != tabs::OUTPUT {
             self.tab = tabs::TESTS;
         }
@@ -58,8 +59,9 @@ impl Code {
             let Ok(Some(run)) = content::run_in(&text(&failure, "link"), &lesson.0).await else {
                 return link.send_message(Msg::LoadFailed);
             };
-            // Mark the tested program as seen, so that it does not replace any edits made since the
-            // test.
+            // When the running program changes, the editor normally switches to it. Record the
+            // tested program as already running, so that it does not replace any edits made since
+            // the test.
             code_state.note_running(&run.code);
             let case = TestCase {
                 scenario: text(&test, "scenario"),

@@ -1,4 +1,5 @@
-//! Which file the editor holds. A lesson with a protocol has two, each with a history of its own.
+//! The file that the editor holds. A lesson with a protocol written in Python can have two,
+//! `protocol.py` and the learner's own program, each with its own version history.
 
 use faultline_session::{Session, is_protocol};
 use faultline_storage::history;
@@ -77,7 +78,9 @@ impl File {
     pub fn first_text(&self, running: &str) -> String {
         let latest = self.latest_text();
         let original = self.original();
-        // Returning from the protocol's steps loads the starter again, which must not hide the work.
+        // When the learner returns to an exercise from the steps about the protocol, the running
+        // program is the protocol or the starter code. Prefer their latest text to those, so that
+        // their work is not hidden.
         let is_start = self
             .protocol()
             .is_some_and(|protocol| running == protocol || running == original);

@@ -54,7 +54,8 @@ impl RunOutcome {
 #[derive(Default)]
 pub struct CodeState {
     last: RefCell<RunOutcome>,
-    /// The error at which the run on the stage ends, which later errors do not replace.
+    /// The outcome of the run on the stage, if that ends in an error. It is kept apart from `last`,
+    /// which later errors overwrite, so that it can be reported again.
     staged_error: RefCell<RunOutcome>,
     on_outcome: RefCell<Callback<()>>,
     on_run: RefCell<Callback<()>>,
@@ -64,7 +65,8 @@ pub struct CodeState {
     attempted_code: RefCell<String>,
     /// The program that was running when the editor last checked.
     running_code: RefCell<String>,
-    /// The step at which a link's program raised an error, and the program that runs instead.
+    /// If a link's program raised an error, the step at which it did so and the lesson's own
+    /// program, which runs in its place as a stand-in.
     stand_in: RefCell<Option<(usize, String)>>,
     /// A text for the editor to open with, which does not run.
     initial_text: RefCell<Option<String>>,

@@ -31,7 +31,8 @@ pub fn record(workspace: &Workspace, code_state: &'static CodeState) {
     let player = &workspace.player;
     engine::follow(player.read(Session::opens_at).as_nanos());
     let Some(recording) = player.read(Session::wanted_recording) else {
-        // A goal is being played.
+        // There is nothing to record yet. This happens during a goal, so preload the engine for the
+        // learner's first move.
         engine::prepare();
         return;
     };

@@ -54,8 +54,8 @@ impl Code {
             .collect()
     }
 
-    /// The chosen tab if the layout has it, and otherwise the output. Without tabs, test results
-    /// take its place.
+    /// The chosen tab if the layout offers it, and otherwise Output. The Tests tab stays chosen
+    /// even in a layout without tabs, where the test results replace the output.
     fn shown_tab(&self, ctx: &Context<Self>) -> Tab {
         let is_offered = self.available_tabs(ctx).iter().any(|tab| tab.0 == self.tab);
         if is_offered || self.tab == TESTS {
@@ -158,7 +158,9 @@ impl Code {
         let [luck, designs] = self.measures.figures(info, link);
         let has_locals =
             self.has_failed() && fault.is_some_and(|fault| !fault.traceback.is_empty());
-        // Do not trace the output if the learner has only seen the lesson's own program run.
+        // The debugger can add the node and time to each line of output, but has to trace the run
+        // for that. In a layout without tabs, skip it until the learner has run a program of their
+        // own.
         let is_traced = shown == OUTPUT && (has_tabs || self.code_state.has_attempted());
         let traced = (is_traced && (has_locals || !self.last.printed.is_empty()))
             .then(|| debugger_part("output"));

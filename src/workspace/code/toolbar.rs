@@ -157,8 +157,8 @@ impl Code {
                 .on_click(link.callback(move |_| Msg::Design(running.clone())))
         });
         let info = player.read(Session::system);
-        // An exercise with tests offers no more seeds, since a scenario that passes with every seed
-        // would seem to overrule a failing test.
+        // Do not offer "Try more seeds" in an exercise with tests. It repeats only the scenario on
+        // the stage, and passing that with every seed would seem to overrule a failing test.
         let is_tested = self.exercise(ctx).is_some() && designs::is_judged(info);
         let is_offered =
             !self.measures.has_seed_results() && self.last.fault.is_none() && !self.runs();

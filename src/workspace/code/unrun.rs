@@ -1,5 +1,6 @@
-//! Edits that have not been run. The address holds only the program on the stage, so the tab's
-//! storage keeps the editor's text along with that program and step. A link to any other program or
+//! Keeps edits that have not been run across a reload. The address holds only the program on the
+//! stage, so the editor's text is saved in the tab's storage as a "note", along with that program
+//! and the step. The text is restored only if both still match, so a link to any other program or
 //! step is unaffected.
 
 use faultline_page::program::unrun::text_in;

@@ -12,7 +12,8 @@ pub fn content() -> Html {
     html! { <Waiting is_beside_editor=false /> }
 }
 
-/// A notice for a stage beside the editor, which would otherwise be blank for a whole build.
+/// The notice on a stage beside the editor while a development server builds the engine. The stage
+/// would otherwise be blank until the build ends.
 pub fn awaiting_build() -> Html {
     html! { <Waiting is_beside_editor=true /> }
 }

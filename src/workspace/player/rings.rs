@@ -5,16 +5,16 @@ use faultline_page::stage::overlay;
 use faultline_view::display::{DisplayList, TargetKind};
 use faultline_view::paint::node_name;
 
-/// Draws rings around the subjects while the run is paused, and removes other targets that could
-/// intercept their clicks.
+/// While the run is paused, draws rings around `subjects`, the nodes and messages on which the goal
+/// offers a move. Also removes other click targets that could intercept clicks on them.
 pub fn paint(subjects: &[Subject], is_moving: bool, list: &mut DisplayList) {
     list.retain_targets(|kind, id| match kind {
-        // With no move left, a click at least gets an explanation.
+        // If no move is on offer, keep every message clickable, so that a click can explain why.
         TargetKind::Message if subjects.is_empty() => true,
         TargetKind::Message => subjects
             .iter()
             .any(|subject| matches!(subject, Subject::Message(message) if message == id)),
-        // A line that is drawn across the stage needs to know where all nodes are.
+        // Keep all nodes, because drawing a partition across the stage needs their positions.
         kind => matches!(kind, TargetKind::Node | TargetKind::Bin),
     });
     for subject in subjects.iter().filter(|_| !is_moving) {

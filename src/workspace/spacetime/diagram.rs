@@ -18,7 +18,7 @@ use crate::workspace::player::{FrameTask, Player};
 
 /// Trace entries processed per frame; the rest wait for the next.
 const ENTRIES_PER_FRAME: usize = 4_000;
-/// Horizontal pixels per message drawn.
+/// Limits the messages drawn to one for this many pixels of the diagram's width.
 const PIXELS_PER_MESSAGE: f32 = 3.0;
 /// Number of entries at the end of a run that are searched for its last message.
 const LOOKBACK_ENTRIES: u64 = 2_000;
@@ -66,12 +66,14 @@ pub struct Diagram {
     pub gesture: Gesture,
     /// The linearizability verdict on a store's responses.
     pub answers: Answers,
-    /// A command of the session that was moved, whose mark is to be found again.
+    /// The session's id for the command that the user just moved. Moving it changes its id in the
+    /// pane, so this is used to select its mark again.
     pub moved: Option<u64>,
     model: SpaceTimeModel,
-    /// The program that the model's run plays.
+    /// The source of the learner's program from which `model` was built. The model is reset when it
+    /// changes.
     code: String,
-    /// The nodes' tones need to be read again.
+    /// Whether the nodes' colours (tones) must be read from the pane's view again.
     needs_tones: bool,
     data: SpaceTime,
     /// `data` was fetched in the previous frame, for this one to paint.

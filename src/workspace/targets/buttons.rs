@@ -1,8 +1,8 @@
 //! The buttons over a pane's picture.
 //!
 //! A screen reader that is notified of too many changes drops some, including announcements. So
-//! while time runs, names change a few at a time, and a message is hidden from it until the
-//! keyboard moves there.
+//! during playback the buttons' accessible names change only a few at a time, and a message's
+//! button is hidden from screen readers until the keyboard moves to it.
 
 use faultline_page::stage::overlay::center;
 use faultline_view::display::{DisplayList, Point, Rect, Target, TargetKind};

@@ -50,7 +50,7 @@ pub fn on_down(shared: &Shared, pane: usize, event: &Event) {
     let drag = match stage.at(pane, event) {
         Some((spot, _)) if spot.kind == TargetKind::Setting => Drag::Slide(spot),
         Some((spot, _)) if spot.is_ring_key() && !stage.cutting => Drag::Key { from },
-        // Whoever has asked to draw a partition may start it anywhere.
+        // A drag from a node draws a partition only if the reader has pressed "Partition" first.
         _ if starts_on_node == Some(true) && !stage.cutting => Drag::FromNode { from },
         _ if stage.cutting || stage.is_mechanism() && stage.allows_cuts => Drag::Cut {
             line: Line { from, to: from },
@@ -115,7 +115,8 @@ pub fn on_move(shared: &Shared, pane: usize, event: &PointerEvent) -> bool {
     true
 }
 
-/// A finger that holds the key must not scroll the page, which would cancel its drag.
+/// Stops a finger that is dragging a hash ring's key from scrolling the page, which would cancel
+/// the drag.
 pub fn on_touch_move(shared: &Shared, _: usize, event: &Event) {
     if matches!(shared.borrow().drag, Some((_, Drag::Key { .. }))) {
         event.prevent_default();

@@ -90,7 +90,8 @@ impl ConsoleView<'_> {
         let card = |&(offer, is_ruled_out): &(&Offer, bool)| {
             let command = offer.command.clone();
             let on_move = on_move.clone();
-            // The first click of a double click may have put another card under the pointer.
+            // Ignore the second click of a double click, because the first may have put another
+            // card under the pointer.
             let on_click = Callback::from(move |event: MouseEvent| {
                 if event.detail() < 2 {
                     on_move.emit(command.clone());

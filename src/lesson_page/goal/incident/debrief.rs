@@ -10,7 +10,8 @@ use crate::app::el::{El, el};
 use crate::app::prose;
 
 impl ConsoleView<'_> {
-    /// A named score beside the learner's best and the benchmarks.
+    /// The table of scores: `current` with its row's name, the learner's best, and the benchmark
+    /// runs, such as doing nothing.
     pub fn scores(&self, current: Option<(&'static str, Score)>) -> El {
         let row = |name: &'static str| el("tr").child(el("th").set("scope", "row").text(name));
         let scored = |name, score: Score| {
@@ -73,7 +74,8 @@ impl ConsoleView<'_> {
                 .child(el("h3").text(title))
                 .child(el("ol").class("moments").children(moments))
         };
-        // An edited copy may have skipped the response.
+        // An instructor's edited copy may skip the step in which the learner responds to the
+        // incident. There are then no scores and no simulated timeline.
         let has_response = reviewed.is_some() || !self.console.benchmarks().is_empty();
         let score = reviewed.map(|(author, report)| (author.name(), report.score));
         let notes = el("div")

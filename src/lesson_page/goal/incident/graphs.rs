@@ -22,7 +22,8 @@ pub struct Props {
     pub theme: &'static Theme,
 }
 
-/// A chart's left margin depends on its figures, so the one with the narrower margin is indented.
+/// The charts. Each one's left margin depends on its axis labels, so the chart with the narrower
+/// margin is indented to keep the time axes aligned.
 #[component]
 pub fn Graphs(props: &Props) -> Html {
     let upper = use_state_eq(|| 0_u32);

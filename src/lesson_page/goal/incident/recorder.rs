@@ -1,4 +1,5 @@
-//! The worker that records an incident's benchmarks.
+//! The worker that records an incident's benchmarks: the runs that the learner's response is
+//! compared with, such as doing nothing.
 
 use std::cell::Cell;
 use std::rc::Rc;

@@ -25,8 +25,8 @@ pub(super) struct ConsoleView<'a> {
 
 impl<'a> ConsoleView<'a> {
     pub fn new(console: &'a IncidentConsole, page: &'a PageView<'a>) -> Self {
-        // Use `opens_at` below, because while a change is being recorded the cursor has not yet
-        // returned to its position.
+        // After a change, the cursor returns to its position only once the run has been recorded
+        // again. `opens_at` gives that position in the meantime too.
         let shift = console.shift();
         let now = page.state.session().opens_at();
         let timeline = shift.map(|shift| shift.timeline(now)).unwrap_or_default();

@@ -65,7 +65,8 @@ impl BriefView<'_> {
             )
     }
 
-    /// The outcome of a question in the step before, until there is a hint or a test to read.
+    /// The feedback on the previous step's question. It is shown until a hint or a test's progress
+    /// or result takes its place.
     fn answer_feedback(&self) -> Option<El> {
         let active = self.active;
         let is_tested =
@@ -92,8 +93,8 @@ impl BriefView<'_> {
             || active.is_solved()
     }
 
-    /// The text that says what *Improve it* refers to, shown on a phone because that hides the
-    /// scores.
+    /// After a win, the text that says what is left to try for, which explains the *Improve it*
+    /// button. It normally accompanies the scores, but a phone hides those, so it is shown here.
     fn phone_invitation(&self) -> Option<El> {
         let active = self.active;
         let text = active.invitation().filter(|_| active.panel().is_none())?;

@@ -68,8 +68,8 @@ pub static INFO: SystemInfo = SystemInfo {
 };
 
 /// The command that restarts the client, so that the program loses its variables. The new client
-/// only reads, because a version counter in a variable is correct only for a single writer that
-/// never restarts.
+/// only reads: a program may keep its version counter in a variable, which is correct for a single
+/// writer that never restarts, but would give stale versions to any later write.
 const RESTART_CLIENT: &str = "restart-client";
 /// The minimum and maximum message latency.
 const LATENCY: (Span, Span) = (Span::from_millis(5), Span::from_millis(15));
@@ -89,7 +89,7 @@ pub struct Capstone {
     monkey: Monkey,
     /// How many times the `restart-client` command has been given.
     client_restarts: u32,
-    /// How many disks hold the key that has the fewest copies.
+    /// The number of copies of the least replicated key, over time.
     copies: Curve,
     /// A log of the client's and the monkey's actions.
     journal: Journal,
@@ -375,8 +375,9 @@ fn parse_request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, Co
     }))
 }
 
-/// Records a replica that has not answered the call's latest request. The pings alone are not
-/// enough: they may not have detected the failure yet, and they miss a short partition altogether.
+/// If the latest request of the current read or write is unanswered, marks its replica as
+/// unavailable for that operation. The client's pings alone are not enough: they may not have
+/// detected the failure yet, and they miss a short partition altogether.
 fn record_unresponsive_replica(run: &mut Scene<Capstone>) {
     let is_answered = matches!(run.node(CLIENT), Node::Client(client) if client.reply.is_some());
     if let (Some(call), Some((replica, at))) = (&mut run.system.call, run.system.last_request)

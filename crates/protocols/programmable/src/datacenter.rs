@@ -88,7 +88,8 @@ pub struct DataCenter {
     expects_faults: bool,
     /// The number of acknowledged updates for each user.
     saved: LiteMap<User, u32>,
-    /// The user whose profile was looked up last in the current simulation.
+    /// The user whose profile the program looked up last in the current simulation. The results
+    /// view shows that profile instead of the charts.
     looked_up: Option<User>,
     /// The users' response count at the last observation.
     answers_seen: u32,
@@ -179,7 +180,7 @@ impl DataCenter {
         scored.max_by(|a, b| a.1.total_cmp(&b.1))
     }
 
-    /// Adds a line to the tally of the attempt that is running.
+    /// Updates the running attempt's per-user counts from a machine's log line.
     fn count(&mut self, world: &World<Node>, node: NodeId, line: Line) {
         match line {
             Line::Received(user) => increment(&mut self.tally.received, (node, user)),
@@ -229,7 +230,7 @@ fn complete_percent(run: &Scene<DataCenter>) -> f64 {
     complete as f64 * 100.0 / run.system.saved.len().max(1) as f64
 }
 
-/// The points of the best attempt, less a tenth of the cost in thousands of dollars.
+/// The design's score: the points of its best attempt, less one point for each $10,000 of cost.
 fn score(run: &Scene<DataCenter>) -> f64 {
     let points = run.system.best().map_or(0.0, |(_, points)| points);
     (points - run.system.cost() as f64 / 10.0).max(0.0)
@@ -497,8 +498,8 @@ impl System for DataCenter {
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
-        // Only an instant restart with an empty disk must be tolerated. A lasting fault leaves
-        // fewer machines with the same load.
+        // The only fault that this property must survive is an instant restart with an empty disk.
+        // A lasting fault leaves fewer machines with the same load, so a queue may then overflow.
         let faults = &[FaultKind::Empty];
         monitor.always(
             "no_overflow",

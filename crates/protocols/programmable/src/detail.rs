@@ -9,7 +9,7 @@ const HEIGHT_MIN: f32 = 23.51;
 const WIDTH_MIN: f32 = 34.375;
 
 /// Puts `detail` beneath `main`, but only in a pane that is taller than a lesson's stage, because a
-/// step shows one picture.
+/// step of a lesson should show only one chart.
 pub(crate) fn with_detail(main: Block, detail: Block) -> Block {
     let both = column([
         main.clone().high(3.0),

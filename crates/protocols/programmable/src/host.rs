@@ -1,5 +1,5 @@
 //! The node host, which runs servers, services and clients that exchange the messages of
-//! [Maelstrom](https://github.com/jepsen-io/maelstrom). Its judge records the history that the
+//! [Maelstrom](https://github.com/jepsen-io/maelstrom). Its `Judge` records the history that the
 //! clients see, and checks it.
 //!
 //! It has one implementation each of the client, the server and the judge, and a module for each
@@ -40,8 +40,9 @@ use process::{Node, Out};
 use server::Server;
 use settings::Settings;
 
-/// The behaviour that differs between the hosted systems. It is a type, not a value, so that a
-/// lesson downloads only its own generators and checkers.
+/// The behaviour that differs between the systems `lab`, `maelstrom` and `stdio`. It is chosen at
+/// compile time, so that a lesson's WebAssembly includes only the generators and checkers of its
+/// own system.
 ///
 /// Saved runs depend on the order of a profile's messages, timers and random draws.
 pub trait Profile: System<Process = Node<Self>> + Debug {
@@ -50,7 +51,8 @@ pub trait Profile: System<Process = Node<Self>> + Debug {
     /// The commands that a node can be given from outside the network.
     type NodeCommand: Clone + Payload;
 
-    /// Whether a client sets its timers before it sends, and names the request in its timeout.
+    /// Whether a client sets its timers before it sends a request rather than after, and puts the
+    /// request's `msg_id` in its timeout timer. Both show in the trace, and so in fingerprints.
     const SETS_TIMERS_FIRST: bool = false;
     /// Whether a client turns to the next node after a failure.
     const FAILS_OVER: bool = false;
@@ -93,10 +95,10 @@ pub trait Profile: System<Process = Node<Self>> + Debug {
         Span::from_millis(100)
     }
 
-    /// Starts a server that has no handlers to call.
+    /// Starts a server when the run has no program whose handlers could be called.
     fn start_bare(_: &mut Server, _: &mut Out<Self>) {}
 
-    /// Delivers a message to a server that has no handlers.
+    /// Delivers a message to a server when the run has no such program.
     fn receive_bare(server: &mut Server, from: NodeId, body: &Body, out: &mut Out<Self>);
 
     fn on_command(_: &mut Node<Self>, _: Self::NodeCommand, _: &mut Out<Self>) {}
@@ -110,7 +112,7 @@ pub trait Profile: System<Process = Node<Self>> + Debug {
 pub enum Checks {
     /// It checks each response as it arrives. Final reads are not counted as requests.
     EachResponse,
-    /// It checks the whole history whenever that has doubled, up to this number of requests.
+    /// It checks the whole history each time the number of requests has doubled, up to this number.
     Doubling(u64),
 }
 

@@ -44,7 +44,8 @@ pub use live::{lacks_live_method, live_value, live_verb};
 use observer::Observer;
 use process::{Line, Machine, Packet, Setup};
 
-/// The template for every hosted protocol's entry. It is not in the catalogue itself.
+/// The defaults from which each hosted protocol's `SystemInfo` is built. It is not in the catalogue
+/// itself.
 static TEMPLATE: SystemInfo = SystemInfo::of::<Hosted>();
 
 /// A hosted protocol's state outside its nodes.

@@ -83,7 +83,7 @@ pub struct Maelstrom {
     has_diverged: bool,
     /// In ascending order; empty until the final reads are over.
     stable_latencies: Vec<Span>,
-    /// When `isolate` cut off which node.
+    /// The nodes that the `isolate` command has cut off, and when.
     isolated: Latest<NodeId>,
 }
 
@@ -193,8 +193,8 @@ fn isolate(words: &Words, names: Names) -> Result<OwnCommand<Maelstrom>, Command
     }))
 }
 
-/// The first node that has anything on its disk. In a program that assigns each key to one node,
-/// that is a key's owner.
+/// Resolves the role `owner`, as in `crash owner`, to the first node that has anything on its disk.
+/// In a program that assigns each key to one node, that is a key's owner.
 fn owner(run: &Scene<Maelstrom>) -> Found {
     let mut servers = run.config().servers();
     let owner = servers.find(|node| !run.disk(*node).entries.is_empty());
@@ -279,7 +279,8 @@ impl System for Maelstrom {
     }
 
     fn on_line(&mut self, world: &World<Node<Self>>, node: NodeId, line: &Line) {
-        // A client that restarts after the end repeats its final read, which counts too.
+        // A client that restarts after the workload has ended repeats its final read. That read
+        // must be checked too, so withdraw a passing verdict until it completes.
         if let (Line::Invoked { .. }, Verdict::Running | Verdict::Passed(_)) = (line, &self.verdict)
         {
             self.verdict = Verdict::Running;

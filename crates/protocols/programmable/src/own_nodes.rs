@@ -88,7 +88,8 @@ pub struct OwnNodes {
     mistake: Option<Wording>,
     /// A node that did not answer its final read.
     silent: Option<NodeId>,
-    /// A warning about the first response that only Maelstrom would reject.
+    /// A warning about the first response with an extra field, which this system accepts but
+    /// Maelstrom would reject.
     extra_field: Option<String>,
 }
 

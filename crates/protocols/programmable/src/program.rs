@@ -12,8 +12,8 @@ macro_rules! programs {
             include_str!($file)
         };)*
 
-        /// The text of a scenario's program, which may be a placeholder. The page must not call
-        /// this, or the linker would keep the texts in it.
+        /// The full text of a scenario's program, given either that text or its placeholder. The
+        /// page must not call this, or the linker would keep all the texts in its WebAssembly.
         pub fn scenario_program(code: &'static str) -> &'static str {
             match code.strip_prefix('#') {
                 $(Some(stringify!($name)) => include_str!($file),)*

@@ -1,7 +1,8 @@
 //! Faults that name a role in place of a node, as in `crash leader`.
 //!
-//! A program's behaviour is unknown until it has run, so its lesson's commands cannot be fitted to
-//! new settings beforehand. A role is looked up when the fault applies.
+//! Which node has a role depends on the program and the settings, and is unknown until the program
+//! has run. So a lesson's commands cannot name that node beforehand, and the role is looked up when
+//! the fault applies.
 
 use faultline_runtime::commands::{Names, Words, read_fault};
 use faultline_runtime::{CommandError, OwnCommand, ReadCommand, Scene, System};

@@ -11,7 +11,8 @@ pub struct Board {
     pub checklist: Vec<Line>,
     /// The moves or choices that are open now.
     pub offers: Vec<Offer>,
-    /// The causes that a diagnosis has ruled out, each with its place among all the causes.
+    /// In a *Find the cause* goal, the causes that the learner has named wrongly, each with its
+    /// index among all the causes.
     pub ruled_out: Vec<(usize, Offer)>,
     /// The moves made so far.
     pub moves: usize,
@@ -19,7 +20,7 @@ pub struct Board {
     pub max_moves: Option<usize>,
     /// The question that is being decided.
     pub question: Option<String>,
-    /// How the last decision compares with the real rule.
+    /// Feedback on the learner's last decision or guess at a cause.
     pub feedback: Option<Verdict>,
     /// The settings to choose.
     pub dials: Vec<Dial>,
@@ -31,7 +32,7 @@ pub struct Board {
     pub button: Option<String>,
     /// How the attempt has ended.
     pub verdict: Option<Verdict>,
-    /// A mistake in the goal itself that this attempt has brought to light.
+    /// A mistake by the goal's author that this attempt has revealed.
     pub flaw: Option<String>,
     /// The decision that the question is about, with its answer.
     #[doc(hidden)]

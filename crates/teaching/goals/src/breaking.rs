@@ -27,7 +27,8 @@ pub struct Terms {
     pub max_moves: Option<usize>,
     pub checklist: Checklist,
     pub button: String,
-    /// Times in order, each with the button's text from then on.
+    /// Fixed times at which the run pauses for the learner, in order, each with the button's text
+    /// from then on.
     pub stops: Vec<(Time, String)>,
     pub stop_every: Option<Span>,
     pub stop_on: Option<Expr>,
@@ -49,7 +50,8 @@ impl Terms {
         }
     }
 
-    /// The stops after `now` that do not depend on the run; of the regular ones, only the next.
+    /// The times after `now` at which the run pauses whatever happens in it: the listed stops, and
+    /// the next of those that `stop_every` sets.
     pub(crate) fn timed_stops(
         &self,
         begins: Time,
@@ -217,7 +219,8 @@ impl Game for Breaking {
             reached if reached < recorded_until => reached,
             _ => self.goal.until,
         };
-        // Puzzles are exempt, because they have always allowed faults after the violation.
+        // Reject a move made after the attempt has ended. Puzzles are exempt, because they have
+        // always allowed faults after the invariant is violated.
         if self.goal.puzzle.is_none()
             && let Some(late) = replay.moves.last()
             && late.at > end.as_nanos()

@@ -96,7 +96,7 @@ impl Checklist {
         }
     }
 
-    /// Ticks off the milestones that are reached now, and returns whether the attempt is over.
+    /// Marks the `once` and `then` items that are met now, and returns whether the attempt is over.
     fn observe(&self, scope: &Scope, met_at: &mut [Option<Time>]) -> bool {
         let mut is_previous_met = true;
         let mut is_broken = false;

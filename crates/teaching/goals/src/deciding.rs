@@ -1,5 +1,5 @@
 //! *Be the algorithm*: the learner makes the algorithm's next decisions, which are compared with
-//! what the real rule does in the run.
+//! what the algorithm itself does in the run.
 
 use std::rc::Rc;
 
@@ -17,13 +17,15 @@ use crate::game::{Game, GoalSession, go_to};
 use crate::replay::{Replay, seek};
 use crate::variants::Variants;
 
-/// The fraction of its flight that a decision's message has covered when time stops to show it.
+/// After a decision that sends a message, the run pauses to show it. This is the fraction of its
+/// flight that the message has covered by then.
 const SHOW_AT_FLIGHT_FRACTION: f64 = 0.75;
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Terms {
-    /// The condition that selects the events that are decisions. A prediction has none: its
-    /// question is asked once, as the goal begins, and its answer is read at the goal's end.
+    /// The condition that selects the trace events at which the learner decides. It is none for a
+    /// prediction, a goal with one question that is asked at the start and whose answer is read at
+    /// the end.
     pub decision: Option<Expr>,
     pub rounds: usize,
     pub mistakes: usize,
@@ -114,7 +116,7 @@ impl Deciding {
         }
     }
 
-    /// Plays to the last moment before the real rule's next decision, and returns the decision's
+    /// Plays to the last moment before the algorithm's next decision, and returns the decision's
     /// event and the event that caused it.
     fn next_decision(
         &self,
@@ -222,7 +224,8 @@ impl Deciding {
         Ok(round)
     }
 
-    /// Follows a script, and gives the rule's own answers once that has run out.
+    /// Plays an attempt with the answers in `script`, and with the algorithm's own answers once the
+    /// script has run out.
     pub fn dry_run(mut self, replay: &mut Replay, script: &[String]) -> Result<DryRun, String> {
         let mut played_script = Vec::new();
         for index in 0..self.terms.rounds {

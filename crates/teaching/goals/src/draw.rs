@@ -69,7 +69,8 @@ pub enum DrawError {
 }
 
 impl Draw {
-    /// Draws until the conditions hold. Nothing reads the lab, which only gives expressions a scope.
+    /// Draws values until the conditions hold. `lab` is needed only to create a scope for the
+    /// expressions, which do not read it.
     ///
     /// # Errors
     /// The conditions never hold, or an expression has no sensible value.

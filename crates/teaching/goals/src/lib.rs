@@ -1,8 +1,8 @@
 //! Goals: a starting run, the moves allowed and a condition; see `docs/goals.md`.
 //!
-//! An attempt is an ordinary run, so a link carries it. Each kind of goal is a [`Game`], which
-//! judges that run and says what the learner can do next. `faultline-attempts` plays the games in a
-//! session, for the page, lint and `grade` alike.
+//! An attempt is an ordinary run, so it can be shared as a link. Each kind of goal is a [`Game`],
+//! which judges that run and says what the learner can do next. `faultline-attempts` plays the
+//! games in a session, for the page and for the commands `lint` and `grade` alike.
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 
@@ -63,9 +63,10 @@ pub const MAX_MOVES: usize = 100;
 /// Something for the learner to bring about.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Goal {
-    /// Its step's id, or a challenge's own.
+    /// The id of the lesson step that sets this goal, or its own id if it is a challenge, which
+    /// stands apart from the steps.
     pub id: String,
-    /// Its step's heading, or a challenge's own.
+    /// The heading of that step, or the challenge's own.
     pub title: String,
     /// A challenge's narration; none for the goal of a step.
     pub task: Option<String>,
@@ -182,8 +183,9 @@ impl Goal {
         lines.iter().filter(|line| is_move(line)).count()
     }
 
-    /// The run that a script leads to, found without playing it. None unless this is a `break`
-    /// goal whose stops are at fixed times, and the script spells each command as its move does.
+    /// The run that a script leads to, worked out without simulating it. None unless this is a
+    /// `break` goal that pauses only at fixed times, and each move in the script is exactly the
+    /// command of one of the goal's buttons.
     #[doc(hidden)]
     pub fn run_of(&self, script: &[String]) -> Option<Run> {
         let Terms::Break(terms) = &self.terms else {
@@ -216,8 +218,8 @@ impl Goal {
         Time::from_nanos(self.start.at)
     }
 
-    /// The starting run of an attempt with this seed. The seed is used only if it is one of the
-    /// goal's earlier seeds.
+    /// The starting run of an attempt with this seed. The seed replaces the goal's own only if an
+    /// earlier version of the goal used it, so that attempts at that version still count.
     #[doc(hidden)]
     pub fn start_with(&self, seed: u64) -> Run {
         let mut start = self.start.clone();

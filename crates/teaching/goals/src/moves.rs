@@ -17,7 +17,8 @@ use split::Split;
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Rule {
     pub grant: Grant,
-    /// The nodes that it is for; empty for all, or for a command that is a button.
+    /// The nodes that the rule applies to. If empty, verbs apply to all nodes, and a command is
+    /// offered as a button.
     pub nodes: Vec<String>,
     pub messages: Expr,
     pub condition: Expr,

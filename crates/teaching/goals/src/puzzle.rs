@@ -15,8 +15,8 @@ use crate::replay::moves_in;
 use crate::scope::violation;
 use crate::{Goal, Terms, breaking};
 
-/// A puzzle's run is divided into this many intervals by regular stops. Time also stops wherever
-/// its solution has a fault.
+/// A puzzle's run pauses for the learner at regular times, which divide it into this many
+/// intervals. It also pauses wherever its solution has a fault.
 const STOP_INTERVALS: u64 = 10;
 
 impl Goal {

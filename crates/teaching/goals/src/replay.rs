@@ -69,8 +69,8 @@ impl Replay {
     pub fn new(session: &dyn GoalSession, start: &Run) -> Result<Self, String> {
         let placed = moves_in(session, start)?;
         let mut lab = session.lab(0).clone();
-        // Rewind to before the moves first, so that removing them never makes a recorded program
-        // replay a run that lacks them.
+        // Rewind to before the moves, and only then remove them. Removing a move behind the cursor
+        // would replay the run without it, which a Python program's tape has not recorded.
         seek(&mut lab, Time::from_nanos(start.at.saturating_sub(1)))?;
         for command in placed.iter().rev() {
             lab.remove(command.id);

@@ -398,7 +398,8 @@ impl<'a> Scope<'a> {
 
     fn node(&self, name: &Value) -> Option<NodeId> {
         let node = Names(&self.lab.node_names()).node(&name.name());
-        // Commands can also name a node that has yet to join.
+        // An unknown name is the author's mistake, unless it names a node that has yet to join.
+        // Commands accept such a name, so test it by parsing one.
         if let Err(why) = &node
             && *name != Value::None
             && !self.lab.can_read(&format!("crash {}", name.name()))

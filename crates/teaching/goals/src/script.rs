@@ -2,7 +2,7 @@
 
 use faultline_sim::Time;
 
-/// The line that runs to the next stop.
+/// The line that lets time run until the goal next pauses.
 pub const WAIT: &str = "wait";
 
 /// The time that a line runs to, if it names one.

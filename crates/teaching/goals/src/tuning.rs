@@ -230,9 +230,9 @@ impl Tuning {
         })
     }
 
-    /// The trial to replay: one that failed if any did, or else the hardest. If the goal has a
-    /// chart, the trial with the worst plotted result is chosen. Ties between equally severe trials
-    /// go to the one with the narrowest margin.
+    /// The trial to show after a test: one that failed if any did, or else the most severe. If the
+    /// goal has a chart, the worst plotted result decides first. Ties between equally severe trials
+    /// go to the one that met the checklist's limits most narrowly.
     fn trial_to_replay(&self, results: &[TrialResult]) -> usize {
         let failed = (0..results.len()).filter(|trial| !results[*trial].outcome.is_won());
         let mut hardest_first: Vec<_> = (0..results.len()).collect();
@@ -304,7 +304,8 @@ impl Tuning {
 }
 
 impl Game for Tuning {
-    /// During a test, takes the session from one trial to the next, so that each gets recorded.
+    /// During a test, each call judges one trial and switches the session to the next, so that the
+    /// session records each trial's run before it is judged.
     fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
         let Some(mut results) = self.results.take() else {
             return self.read_settings(session).map(|()| None);

@@ -1,4 +1,5 @@
-//! Other runs in which to make a goal's decisions, for a learner who has seen the answers.
+//! Variants: randomised versions of a *Be the algorithm* goal, for a learner who has seen the
+//! original's answers.
 //!
 //! A variant is named by the seed of its run, so the link of an attempt needs nothing more.
 
@@ -28,7 +29,8 @@ pub const MAX_CANDIDATES: u64 = 200;
 pub struct Variants {
     /// The random part of a variant. Its timeline, unless empty, replaces the starting run's.
     pub draw: Draw,
-    /// The goal's near misses, which must lose in every variant that is set.
+    /// Scripts of wrong answers. A variant is offered to the learner only if all of them lose in
+    /// it.
     pub near_misses: Vec<Vec<String>>,
 }
 
@@ -112,8 +114,8 @@ impl Goal {
         self.try_variant(session, seed, &[])
     }
 
-    /// The first fair variant, searching from a given number, in which the answers already `seen`
-    /// lose.
+    /// The first fair variant, searching from the seed that `number` selects. A variant is skipped
+    /// if `seen`, the answers that the learner already knows, would win it.
     ///
     /// # Errors
     /// The variants have a flaw, or too few of them are fair.

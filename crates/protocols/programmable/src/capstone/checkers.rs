@@ -182,7 +182,8 @@ fn available(lab: &Lab, limit_s: f64) -> Result<(), Breach> {
                 "returned False".into(),
                 describe_missing_replicas(operation, RequestKind::Put),
             ),
-            // With enough replies, None is a wrong result rather than a failure.
+            // `None` for a written key counts as a failure only if the read got too few replies.
+            // After a quorum of replies it is a wrong result, which `fresh_reads` reports.
             Outcome::Nothing
                 if operation.replies().len() < QUORUM
                     && last_stored(&operations[..index], &operation.key).is_some() =>

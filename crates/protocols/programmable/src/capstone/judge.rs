@@ -115,9 +115,9 @@ impl Judge {
         }
     }
 
-    /// Records the result of `read_quorum`, and returns whether it counts as a response. Finding
-    /// nothing without a quorum is a failure instead. `loses_disk` is whether crashed replicas lose
-    /// their disks.
+    /// Records the result of `read_quorum`. Returns false if the read failed rather than returned a
+    /// result, which is when it found nothing for a written key while no quorum was up.
+    /// `loses_disk` is whether crashed replicas lose their disks.
     pub fn read(
         &mut self,
         call: &Call,

@@ -201,7 +201,8 @@ fn monkey_status(run: &Scene<Capstone>) -> (String, Option<(NodeId, f32)>) {
         return ("The chaos monkey is off.".into(), None);
     }
     let at = visit_at(run, visit);
-    // Test suites keep the monkey away with a period that is longer than any run.
+    // Show no countdown to a crash that lies beyond the run. Test suites disable the monkey by
+    // setting such a long period.
     if at.since(run.now()) > super::INFO.duration {
         return ("The chaos monkey is idle.".into(), None);
     }

@@ -1,7 +1,8 @@
 //! One simulation at one rate, and whether the design survived it.
 //!
-//! Everything that the score multiplies is measured within a single attempt, so a program cannot
-//! combine the rate of one with the answers or profiles of another.
+//! The score is the rate times the share of requests answered times the share of complete profiles.
+//! All three are measured within a single attempt, so a program cannot combine the rate of one with
+//! the answers or profiles of another.
 
 use std::rc::Rc;
 
@@ -25,7 +26,7 @@ pub struct Attempt {
     /// changed the rate.
     pub lowest_rate: f64,
     pub highest_rate: f64,
-    /// [`DataCenter::changes`] when it began.
+    /// The design's version: the value of [`DataCenter::changes`] when the attempt began.
     pub design: u32,
     /// The machine that the users send to.
     pub entry: Option<NodeId>,
@@ -36,7 +37,7 @@ pub struct Attempt {
     pub overflow: Option<Overflow>,
     /// The result; none while the attempt runs, and after an overflow.
     pub outcome: Option<Outcome>,
-    /// The machines that crashed, round by round.
+    /// The machines that crashed in each round of scheduled crashes.
     pub crashed: Vec<Vec<NodeId>>,
     /// The counters of requests and answers when it began.
     pub before: [u64; 2],
@@ -64,8 +65,9 @@ pub struct Outcome {
     pub answered: f64,
     /// The share of users whose updates are all in one database.
     pub complete_percent: f64,
-    /// Whether the hot key's profile was split over several databases. That would lift every limit
-    /// on the rate at the price of one profile, so it forfeits the score.
+    /// Whether the busiest user's profile was split over several databases. Splitting it would
+    /// remove the hot key as a bottleneck at the cost of only one incomplete profile, so such an
+    /// attempt scores nothing.
     pub scatters_hot_key: bool,
     pub shortfall: Option<Shortfall>,
 }
@@ -73,7 +75,8 @@ pub struct Outcome {
 /// Why a design has not survived, although no queue overflowed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Shortfall {
-    /// This machine got more work than it can do, and only the queues' spare room hid that.
+    /// This machine got work faster than it can do it. No queue overflowed only because the
+    /// simulation ended first.
     Overloaded(NodeId),
     /// Too few requests were answered, as with a dead machine, whose queue never overflows.
     Unanswered,

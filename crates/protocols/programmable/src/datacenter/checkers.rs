@@ -173,8 +173,8 @@ fn complete(lab: &Lab, min_percent: f64) -> Result<(), Breach> {
     let workers = short_list(workers_of(run, user).map(|id| run.name(id)));
     let different_databases = "and they do not all save to the same database";
     let unreplicated = without_replica(run, user);
-    // Mention set_hash() only if some of these workers share a database. A database for each worker
-    // is a beginner's mistake, made before set_hash() is taught.
+    // Mention `set_hash()` only if some of these workers share a database. Otherwise each worker
+    // has its own database, a mistake that learners make before `set_hash()` has been taught.
     let shard = |id: NodeId| system.machine(id).shard();
     let is_pooled = workers_of(run, user)
         .any(|a| workers_of(run, user).any(|b| a != b && shard(a) == shard(b)));

@@ -6,8 +6,8 @@ use faultline_sim::{Span, World};
 use super::DataCenter;
 use super::process::{Node, USERS};
 
-/// The metrics that judge the design, or say how it failed. The others measure only the requests
-/// before the failure.
+/// The metrics that stay meaningful when a simulation ends early, because they judge the design or
+/// say how it failed. The others cover only the requests before the failure.
 const VERDICT_METRICS: &[&str] = &[
     "max_rate",
     "cost_usd",

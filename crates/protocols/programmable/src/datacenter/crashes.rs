@@ -50,8 +50,8 @@ fn groups(system: &DataCenter) -> [Vec<NodeId>; ROUNDS] {
         let free = groups.iter().position(is_free);
         groups[free.unwrap_or(ROUNDS - 1)].push(database);
     }
-    // The first round is meant to crash a worker, so give it the last group, which is empty in all
-    // but unusual designs.
+    // Each group crashes in one round. The first round is meant to crash only a worker, so give it
+    // the last group, which is empty in all but unusual designs.
     groups.rotate_right(1);
     groups
 }

@@ -99,8 +99,9 @@ impl<'a> Results<'a> {
         let databases = self.run.system.all(Kind::Database);
         let parts = databases.filter_map(|id| self.run.disk(id).profiles.get(&user));
         let parts: Vec<u32> = parts.map(|profile| profile.updates).collect();
-        // Compare with the number of saved updates. Equal counts do not prove that the parts are
-        // copies, since the two halves of a short profile may be equal too.
+        // A database has the whole profile if it holds all of the user's acknowledged updates.
+        // Comparing the databases with each other would not do, since a split profile may have
+        // equal halves.
         let saved = self.run.system.saved.get(&user).copied().unwrap_or(0);
         let is_whole = parts.iter().all(|updates| *updates >= saved);
         match (parts.len(), is_whole) {

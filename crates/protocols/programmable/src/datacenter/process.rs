@@ -31,7 +31,8 @@ const REPLICA_TIMEOUT: Span = Span::from_millis(60);
 const RESEND_EVERY: Span = Span::from_millis(50);
 /// How many saves a database remembers in order to recognise retransmissions.
 const RECENT_SAVES_MAX: usize = 256;
-/// The `rate` that asks for a capacity search.
+/// The highest value of the parameter `rate`. It makes `sim.run()` search for the design's capacity
+/// instead of simulating one rate.
 pub const RATE_MAX: f64 = 10_000.0;
 
 /// The data centre's parameters.
@@ -172,7 +173,8 @@ pub enum Order {
     Route(Vec<Route>, Vec<Shard>),
     /// Adds workers to a balancer.
     Attach(Vec<NodeId>),
-    /// Starts the timers that [`Disk::expects_faults`] calls for.
+    /// Starts health checks and save timeouts, once the user's first fault has set
+    /// [`Disk::expects_faults`].
     Watch,
     /// Discards the machine's work in progress.
     Reset,
@@ -431,7 +433,9 @@ pub struct Balancer {
 impl Balancer {
     fn on_request(&self, request: Request, out: &mut Out) {
         let is_healthy = |to: &&NodeId| !self.silent.contains(to);
-        // With crashes, a repeated simulation makes the same choices, so retrying gains nothing.
+        // With crashes, derive the random choice from the request's position in its simulation.
+        // Every simulation then routes alike, so a program cannot rerun one in the hope of better
+        // luck.
         let mut repeatable;
         let random = if out.config().has_crashes() {
             repeatable = out.stream(Purpose::Workload, request.place.into());
@@ -783,9 +787,9 @@ impl Database {
             }
             out.send(worker, Message::Saved { number, waited });
         }
-        // Duplicate timers multiply while a database stays busy, so skip them in runs with crashes,
-        // whose simulations are long. Other runs keep the duplicates, because their fingerprints
-        // include them.
+        // Every arrival and every timer sets a timer for the next save to finish, so duplicates
+        // pile up while a database stays busy. Skip them in runs with crashes, whose simulations
+        // are long. Other runs keep the duplicates, because their fingerprints include them.
         let next = self.station.next();
         let is_duplicate = next == self.due && out.config().has_crashes();
         self.due = next;
@@ -909,7 +913,8 @@ impl Process for Node {
             (Self::Worker(worker), Timer::Probe) => worker.probe(out),
             (Self::Balancer(balancer), Timer::Check) => balancer.check(out),
             (Self::Database(database), Timer::Saved) => {
-                // A fast clock can fire a timer before its save is done.
+                // A fast clock can fire the timer before its save is done. Clear `due` then, so
+                // that the timer is set again instead of being skipped as a duplicate.
                 database.due = database.due.filter(|due| *due <= out.now());
                 database.on_time(out);
             }

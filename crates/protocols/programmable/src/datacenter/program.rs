@@ -83,8 +83,8 @@ const MACHINES_MAX: usize = 100;
 /// The number of users' routes in one `route` command.
 const ROUTES_PER_COMMAND: usize = 40;
 /// `PROBES` is how many times a routing rule is called for a user to see whether its answer varies,
-/// and `SAMPLES` is how many answers are collected if it does. The hot key matters so much that it
-/// always gets `SAMPLES` calls.
+/// and `SAMPLES` is how many answers are collected if it does. The busiest user sends so much of
+/// the traffic that the rule is always called `SAMPLES` times for them.
 const PROBES: usize = 4;
 const SAMPLES: usize = 48;
 /// The capacity search's starting rate and its precision, in requests a second.
@@ -140,7 +140,8 @@ impl Object for Machine {
         }
     }
 
-    /// `set_hash`: the rule is asked in advance which worker gets each user. If its answers for a
+    /// Implements `set_hash(rule)`. The program's function is called for every user now, not for
+    /// each request, and the balancer gets the answers as a routing table. If the answers for a
     /// user vary, the balancer picks one of them for each request.
     fn call(&self, _: &str, program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         let Datum::Function(rule) = &arguments[0] else {

@@ -57,7 +57,8 @@ impl Progress {
     /// Processes a log line of the running simulation, whose index is `attempt`.
     pub fn on_line(&mut self, world: &World<Node>, node: NodeId, line: Line, attempt: usize) {
         let now = world.now();
-        // Later simulations are charted as trials of a search.
+        // Only the first simulation's queues are measured. Once there are several simulations, the
+        // results chart their rates instead.
         if attempt == 0 {
             self.measure(world);
         }

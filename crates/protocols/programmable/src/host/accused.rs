@@ -32,7 +32,8 @@ impl Accused {
         format!("[{}]", self.select(elements, &formatted, max_items))
     }
 
-    /// Like `list`, for a poll's `[offset, message]` pairs, and without the outer brackets.
+    /// Like `list`, for the `[offset, message]` pairs of a Kafka poll, and without the outer
+    /// brackets.
     pub fn pairs(&self, pairs: &[Datum], max_items: usize) -> String {
         let message = |pair| items(Some(pair)).last().map(Datum::to_string);
         let formatted: Vec<_> = pairs

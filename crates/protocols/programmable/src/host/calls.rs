@@ -1,5 +1,5 @@
-//! Links a test's breach to the handler call in which a node received or answered a client's
-//! request.
+//! Links a failed check (a `Breach`) to the handler call in which a node received or answered a
+//! client's request.
 
 use faultline_evidence::{Breach, Call};
 use faultline_runtime::Lab;

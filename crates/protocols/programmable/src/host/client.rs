@@ -31,7 +31,7 @@ pub struct Client<P: Profile> {
 struct OpenRequest {
     request: Body,
     timeout: TimerId,
-    /// A request of `lin-kv`, as the linearizability checker knows it.
+    /// For a `lin-kv` request, its ID in the history that the linearizability checker reads.
     operation: Option<OperationId>,
 }
 

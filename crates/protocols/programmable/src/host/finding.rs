@@ -43,7 +43,8 @@ pub struct Finding {
     pub blamed: Option<usize>,
     pub node: NodeId,
     pub accused: Accused,
-    /// The invented value or the exceeded bound, for a profile that has its own wording.
+    /// The value that a set's read invented, or the upper bound on a counter that was read wrongly.
+    /// It is kept apart from `text` for systems that word or export the finding themselves.
     pub figure: i64,
     pub at: Option<Time>,
     /// The line that sent the offending response.

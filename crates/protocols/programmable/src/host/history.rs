@@ -92,7 +92,8 @@ impl Request {
             })
     }
 
-    /// The operations that are worth quoting. A final read has too many keys to quote them all.
+    /// A transaction's operations, for quoting in a message. A final read has too many keys to
+    /// quote, so if the finding is about particular keys, only those are kept.
     pub fn quoted_operations(&self, accused: &Accused) -> Vec<(&str, i64, &Datum)> {
         let operations = self.operations();
         operations
@@ -183,7 +184,8 @@ impl Request {
         shorten_quote(&text, 48, accused)
     }
 
-    /// The `[offset, message]` pairs that a poll returned for the accused log.
+    /// The `[offset, message]` pairs that a Kafka poll returned for the log that a finding is
+    /// about.
     pub fn polled(&self, accused: &Accused) -> &[Datum] {
         let mut logs = entries(self.result("msgs")).iter();
         let log = logs.find(|(key, _)| accused.concerns(&log_words(key)));
@@ -207,8 +209,8 @@ pub fn final_reads(history: &History) -> impl Iterator<Item = (usize, &Request)>
     numbered(history).filter(|(_, request)| request.is_final && request.is_ok())
 }
 
-/// Formats a value in a response. Of a long list, only `max_items` items and the accused ones are
-/// kept.
+/// Formats a value in a response. A long list is abridged to `max_items` items, but always keeps
+/// those that the finding is about.
 fn format_value(value: &Datum, max_items: usize, settings: &Settings, accused: &Accused) -> String {
     match value {
         Datum::List(elements) => accused.list(elements, max_items),
@@ -218,7 +220,8 @@ fn format_value(value: &Datum, max_items: usize, settings: &Settings, accused: &
     }
 }
 
-/// Formats a dictionary as "k1 at 2, k2 at 0". If any keys are accused, only those are listed.
+/// Formats a dictionary as "k1 at 2, k2 at 0". If the finding is about particular keys, only those
+/// are listed.
 fn format_dict(
     dict: Option<&Datum>,
     accused: &Accused,

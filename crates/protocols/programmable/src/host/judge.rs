@@ -16,7 +16,8 @@ use super::settings::{Role, Settings};
 use super::workload::Ledger;
 use super::{Checks, Profile, schema};
 
-/// Up to this many requests, a history that is checked as a whole is checked after each one.
+/// With `Checks::Doubling`, the whole history is checked after every request until there are this
+/// many. After that it is checked only when it has doubled.
 const CHECK_EVERY_REQUEST_UP_TO: u64 = 64;
 
 #[derive(Clone, Debug)]

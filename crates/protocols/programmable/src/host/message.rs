@@ -76,13 +76,13 @@ impl Body {
         self.with("in_reply_to", id.unwrap_or(Datum::None))
     }
 
-    /// Its first field that is not part of the envelope.
+    /// Its first field other than `type`, `msg_id` and `in_reply_to`.
     pub(crate) fn payload(&self) -> Option<(&str, &Datum)> {
         self.fields().find(|(name, _)| !is_envelope(name))
     }
 
-    /// The first field, other than the envelope and `expected`. Maelstrom rejects a response that
-    /// has such a field.
+    /// The first field other than `type`, `msg_id`, `in_reply_to` and `expected`. Maelstrom rejects
+    /// a response that has such a field.
     pub(crate) fn extra_field(&self, expected: Option<&str>) -> Option<&str> {
         let mut names = self.fields().map(|(name, _)| name);
         names.find(|name| !is_envelope(name) && Some(*name) != expected)
@@ -121,8 +121,8 @@ pub(crate) fn plain(key: &Datum) -> String {
     }
 }
 
-/// A node's variable for display. `Datum` writes a stored message only as "a record", so each
-/// becomes a dictionary of its fields.
+/// Prepares a node's variable for display. A message that the program has stored would print only
+/// as "a record", so each is converted to a dictionary of its fields.
 pub(crate) fn readable(value: &Datum) -> Datum {
     match value {
         Datum::List(items) => Datum::List(items.iter().map(readable).collect()),

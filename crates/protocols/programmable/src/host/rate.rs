@@ -15,8 +15,8 @@ pub const SPEC: CommandSpec = CommandSpec {
     ..live::RATE
 };
 
-/// The message type of the command that tells a client that the rate has changed. The space stops
-/// it clashing with a `tell` command.
+/// The message type of the command that tells a client that the rate has changed. It contains a
+/// space so that the user's `tell` command, whose types are single words, cannot send it.
 pub const ORDER: &str = "new rate";
 
 pub fn read<P: Profile<NodeCommand = Body>>(

@@ -20,7 +20,8 @@ use crate::latency_chart::{Window, latency_chart};
 /// How many requests are listed at most.
 const ROWS_MAX: usize = 6;
 
-/// The verdict beside a profile's own mechanism and chart.
+/// Builds a system's view from the verdict, and that system's own cluster diagram and latency
+/// chart.
 pub fn view<P: Profile>(
     run: &Scene<P>,
     verdict: &Verdict,
@@ -54,7 +55,8 @@ fn headline<P: Profile>(run: &Scene<P>, verdict: &Verdict) -> Block {
     block.and(format!("\n{prefix}{reason}")).strong().tone(tone)
 }
 
-/// A table of requests, if that says more than a chart.
+/// A table of the requests behind a finding, or else of the latest transactions. If this is none,
+/// the latency chart is shown instead.
 fn requests(judge: &Judge, verdict: &Verdict) -> Option<Block> {
     let settings = &judge.settings;
     let count = judge.history.len();

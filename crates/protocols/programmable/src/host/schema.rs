@@ -79,8 +79,8 @@ pub fn read<P: Profile>(settings: &Settings, request: &Body, response: Body) -> 
     }
 }
 
-/// Checks a response against its request's schema. Scripts read these errors in the metric
-/// `reason`, so each profile keeps its own wording.
+/// Checks a response against its request's schema. These errors appear in the metric `reason`,
+/// which scripts read, so the strict and the lenient systems each keep their own wording.
 fn validate<P: Profile>(
     settings: &Settings,
     request: &Body,

@@ -82,7 +82,8 @@ pub struct Store {
     replicas: [Replica; 2],
     /// For each node, the latest state that `seq-kv` has shown it.
     seen: Vec<u64>,
-    /// For each replica of `lww-kv`, the keys that it has handled since it last passed them on.
+    /// For each replica of `lww-kv`, the keys that it has handled since it last replicated to the
+    /// other.
     unreplicated: [Vec<String>; 2],
 }
 
@@ -132,8 +133,8 @@ impl Store {
         }
     }
 
-    /// Executes a request on `seq-kv`. One that changes nothing may see any state since the last
-    /// that its sender saw.
+    /// Executes a request on `seq-kv`. A request that changes nothing may be served from a stale
+    /// state, but never from one older than its sender has already seen.
     fn sequential(
         &mut self,
         from: NodeId,

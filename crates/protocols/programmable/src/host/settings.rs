@@ -48,8 +48,8 @@ pub struct Settings {
     pub sent_max: u32,
     /// Whether the program was written for Maelstrom itself, and may do whatever that tolerates.
     pub is_external: bool,
-    /// Whether to accept the malformed responses that 0.3.0 accepted, so that its recordings
-    /// replay.
+    /// Whether to accept the malformed responses that Faultline 0.3.0 accepted, so that its
+    /// recordings replay.
     pub is_lax: bool,
     /// Writes a value as the program would: in Python, or in JSON.
     pub spell: fn(&Datum) -> String,

@@ -74,8 +74,9 @@ pub fn read() -> Body {
     Body::new("read", [])
 }
 
-/// A map from a pair of numbers to a number and a list index. The host has only this one type of
-/// map, since each type adds to the download.
+/// A map from a pair of numbers to a number and a list index. The checkers share this one map type,
+/// with 0 in any part that they do not need, since each further instantiation of `BTreeMap` adds to
+/// the WebAssembly download.
 pub type Index = BTreeMap<(i64, i64), (i64, usize)>;
 
 /// The hash that stands for a value in an [`Index`]. Among a million values, a collision occurs

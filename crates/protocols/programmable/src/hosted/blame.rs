@@ -21,8 +21,9 @@ pub fn only_suspect(lab: &Lab) -> Option<NodeId> {
     nodes.next().filter(|_| nodes.next().is_none())
 }
 
-/// The trace entry that triggered the handler call at a time, and on a node if one is given.
-/// Checkers mostly judge messages, so a call that sent one is preferred.
+/// The trace entry that triggered a handler call at this time, on `node` if one is given. Checkers
+/// mostly judge messages, so calls that sent one are preferred. None if the candidates are on
+/// several nodes.
 pub fn trigger(lab: &Lab, at: Time, node: Option<NodeId>) -> Option<&Entry> {
     let triggers = Call::triggers(lab, at).filter(|entry| node.is_none() || entry.node == node);
     let mut triggers: Vec<_> = triggers.collect();
@@ -43,9 +44,9 @@ pub fn trigger(lab: &Lab, at: Time, node: Option<NodeId>) -> Option<&Entry> {
         .then_some(last)
 }
 
-/// Points a breach at the call that an entry triggered. A node whose class the learner cannot
-/// replace only reacts, so from such a node this follows the causes back to a message sent by the
-/// learner's code.
+/// Blames a failed check on the handler call that `trigger` began. If that call ran on a node whose
+/// class the learner cannot replace, this follows the causes back to a message sent by the
+/// learner's code, and blames the call that sent it.
 pub fn at_trigger(breach: Breach, lab: &Lab, trigger: &Entry) -> Breach {
     let entry = |id: EntryId| lab.entries(id.0, 1).find(|entry| entry.id == id);
     let mut causes = successors(Some(trigger), |effect| entry(effect.cause?));

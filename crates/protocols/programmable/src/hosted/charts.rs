@@ -195,7 +195,8 @@ fn band(stack: &mut [(f64, f64)], values: &[(f64, f64)], tone: Tone) -> Line {
 
 impl Series {
     fn add(&mut self, now: f64, reading: Reading, length: f64) {
-        // No slot straddles a whole second, which keeps rates exact.
+        // Use a whole number of slots per second. Rates are computed per second, so a slot that
+        // straddled two seconds would make them inexact.
         let slot = |time: f64| (time * (SLOTS / length).floor()).floor();
         match self.readings.back_mut() {
             Some((at, last)) if slot(*at) == slot(now) => *last = reading,

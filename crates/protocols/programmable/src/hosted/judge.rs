@@ -16,8 +16,9 @@ use crate::sentences::seconds;
 
 /// Judges a protocol's finished run.
 ///
-/// Its checks use up the observer's next calls to the program, so a run can have only one judge and
-/// must not continue afterwards.
+/// Its checks call the observer (the copy of the program that evaluates invariants), and the tape
+/// identifies those calls by sequence number. So a run can have only one judge and must not
+/// continue afterwards, or the numbers would be reused.
 pub struct Judge<'a> {
     lab: &'a Lab,
     observer: Observer,

@@ -21,7 +21,8 @@ pub struct Liveness {
 struct State {
     at: Time,
     goal: LivenessState,
-    /// When the goal last changed. A new reason alone is not progress.
+    /// When `goal` last changed, which is when the wait for the deadline began. A change of
+    /// `reason` alone does not restart it.
     since: Time,
     reason: Rc<str>,
     node: Option<NodeId>,

@@ -141,7 +141,8 @@ fn card(run: &Scene<Hosted>, id: NodeId) -> Card {
         }
         row.items = row.items.iter().map(|item| item.at(clock)).collect();
     }
-    // A lost row is shown as a dash, which would say nothing without a label, so drop such rows.
+    // A row whose contents were lost in the crash is shown as a dash. That would say nothing
+    // without a label, so drop the unlabelled ones.
     card.rows.retain(|row| {
         !(is_lost && row.label.is_empty() && matches!(row.items[..], [Item::Text(..)]))
     });
@@ -363,7 +364,8 @@ impl Diagram for Stage {
         sentences
     }
 
-    /// A lesson can reveal the nodes' rows by their labels, and the parts of the picture.
+    /// The parts that a lesson can hide and later reveal: the rows of the nodes' cards, named by
+    /// their labels, and the parts of the protocol's own picture.
     fn parts(&self) -> &'static [&'static str] {
         let rows = self.nodes.iter().flat_map(|node| &node.card.rows);
         let mut labels = Vec::new();

@@ -219,8 +219,9 @@ impl Observer {
             || !Rc::ptr_eq(&before.disk, &now.disk)
     }
 
-    /// Applies the observer's answer. That holds new violations, progress, the metrics, the
-    /// results, new sentences and the scenery, each None if it has not changed.
+    /// Applies the observer's answer: new invariant violations, changes to liveness properties, the
+    /// metrics, the results, new sentences of narration, and what to draw around the nodes. Each is
+    /// `None` if it has not changed.
     fn apply_answer(&mut self, answer: Vec<Datum>, world: &World<Machine>) {
         let Ok([violations, progress, metrics, results, sentences, scenery]) =
             <[Datum; 6]>::try_from(answer)

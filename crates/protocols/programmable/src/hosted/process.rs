@@ -27,7 +27,8 @@ const RECORD: &str = "record";
 const REPLY: &str = "reply";
 const CRASH: &str = "crash";
 
-/// The lab's `node`, plus `record` and `crash`, and with replies marked as such.
+/// The methods of a protocol's `node`: those that it has in the system `lab`, plus `record` and
+/// `crash`. Here `reply` also tags its message as a reply, so that it is drawn as one.
 pub fn builtins() -> Vec<Builtin> {
     let record = Builtin {
         usage: "node.record(kind, fields)",

@@ -9,7 +9,8 @@ use faultline_sim::{NodeId, World};
 use super::process::{Line, Machine};
 use super::widgets::{Card, Fields};
 
-/// Styles are kept for about this many messages that have arrived, so that pruning is rare.
+/// The styles of messages that have arrived are pruned only once about this many have built up, so
+/// that pruning is rare.
 const SPARE_STYLES: usize = 32;
 
 #[derive(Clone, Default)]
@@ -18,7 +19,8 @@ pub struct Scenery {
     blocks: Vec<Rc<Datum>>,
     /// The results of `@message_style`, by the message's sender and serial number.
     styles: Vec<((NodeId, u32), Rc<Datum>)>,
-    /// The sender and the receiver of each message so far that was not hidden.
+    /// Each sender and receiver between which a visible message has been sent so far. The diagram
+    /// draws a link for each pair.
     routes: Vec<(NodeId, NodeId)>,
     /// Each node's latest card, and the longest that each of its parts has been.
     cards: Vec<(Rc<Card>, Rc<Card>)>,

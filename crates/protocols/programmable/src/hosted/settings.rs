@@ -9,7 +9,8 @@ use faultline_view::TopologyMessage;
 use super::process::Setup;
 use super::widgets::Fields;
 
-/// Where on its link a queue of held messages begins, and the most room that each takes.
+/// The position of the first held message on a FIFO link, and the largest gap between held
+/// messages, as fractions of the link's length.
 const QUEUE_HEAD: f32 = 0.7;
 const QUEUE_GAP: f32 = 0.2;
 

@@ -1,4 +1,5 @@
-//! Reads the timeline that a protocol in Python describes: lanes over true time, and cuts.
+//! Turns the timeline that a Python protocol returns into a space-time diagram: lanes of events
+//! over true (not local) time, arrows for messages, and cuts such as a snapshot's.
 
 use faultline_runtime::Scene;
 use faultline_view::Tone;
@@ -87,7 +88,8 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
             tone: cut.tone(2).unwrap_or(Tone::Ink),
         }
     };
-    // A timeline may show items in the future, unless it has arrows that track messages in flight.
+    // Arrows are normally drawn in full, even into the future. If any message is still in flight,
+    // they are drawn only up to the present, so that they grow as it travels.
     let drawn_until = if in_flight.is_empty() {
         f64::INFINITY
     } else {

@@ -96,7 +96,8 @@ pub struct Card {
     pub is_candidate: bool,
     pub is_filled: bool,
     pub rows: Vec<Row>,
-    /// Whether the program returned a `Look`. Only a `Look` sets the fields below.
+    /// Whether the program returned an instance of the Python class `Look`, which styles the node's
+    /// shape. Only a `Look` sets the fields below.
     pub is_look: bool,
     pub name: Label,
     pub caption: Label,

@@ -214,8 +214,8 @@ fn first_key(settings: &Settings, now: Time) -> i64 {
             .max(settings.latency.as_secs_f64() * 20.0)
             .max(0.25)
     };
-    // Count the periods at each past rate separately, so that lowering the rate does not bring back
-    // old keys.
+    // `period` is how long one group of keys stays in use at a given rate. Count the periods at
+    // each past rate separately, so that lowering the rate does not bring back old keys.
     let earlier = settings
         .rate_changes
         .iter()

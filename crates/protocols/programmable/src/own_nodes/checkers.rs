@@ -145,7 +145,8 @@ fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> CheckResult {
     let kind = request.body.kind();
     let at = request.end.unwrap_or(request.start);
     let mut text = Wording::of(finding, judge).sentence.to_string();
-    // A text that is passed to `reply` without a name becomes the response's type.
+    // Explain a common mistake: the learner passes the result to `reply` as a positional argument,
+    // which sets the response's type instead of a field.
     if let (Outcome::Invalid(response, _), "echo" | "generate") = (&request.outcome, kind)
         && let Some(field) = settings.workload.field(kind).map(|field| field.name)
         && response.kind() != format!("{kind}_ok")
@@ -203,7 +204,8 @@ fn correct_responses(lab: &Lab) -> CheckResult {
 fn linearizable(lab: &Lab, _: f64) -> CheckResult {
     let run = lab.scene::<OwnNodes>();
     let mut judge = run.system.judge.clone();
-    // The judge waits until all clients are done, which a fault can prevent.
+    // The judge checks the whole history only once all clients are done, which a fault can prevent.
+    // In that case, check it now.
     if !judge.is_over() {
         judge.check::<OwnNodes>(run);
     }

@@ -95,7 +95,7 @@ pub fn ask(words: &Words, names: Names) -> ParsedCommand {
     }))
 }
 
-/// The server and the request that [`ask`] has passed to a client.
+/// Decodes the command that [`ask`] gave a client into the server to call and the request to send.
 pub fn ordered(command: &Body, settings: &Settings) -> Option<(NodeId, Body)> {
     let server = command.number("server")?;
     let key = command.number("key")?;

@@ -101,7 +101,8 @@ pub fn responses(run: &Scene<OwnNodes>, title: &str) -> Chart {
             !request.is_ok() || id.is_some_and(|id| judge.ledger.ids.is_repeated(id));
         last = at.as_secs_f64();
         if id.is_none() && blamed == Some(*index) {
-            // The verdict names this client.
+            // The verdict refers to this response by its client, so put the client's name in the
+            // label.
             label = format!("{}: {label}", run.name(request.client));
             is_wrong = true;
             unexplained = Some(last);

@@ -45,7 +45,8 @@ struct Lab {
     /// Empty in a cluster that is too large for a table.
     fields: Rc<[Field]>,
     spread: Option<Spread>,
-    /// The messages between nodes, while a value is followed.
+    /// The messages in flight between nodes, kept while a broadcast value is highlighted so that
+    /// they can be recoloured for another value.
     gossip: Vec<(MessageId, Body)>,
 }
 
@@ -205,7 +206,8 @@ fn totals(run: &Scene<OwnNodes>) -> Caption {
 }
 
 impl Lab {
-    /// A copy of this picture that follows another value, if the text beside the stage names one.
+    /// A copy of this picture that highlights another broadcast value, if the text beside the stage
+    /// names one.
     fn following_marked(&self, cluster: &Topology, pen: &Pen) -> Option<(Self, Topology)> {
         let spread = self.spread.as_ref()?.following_marked(pen)?;
         let followed = spread.followed()?;

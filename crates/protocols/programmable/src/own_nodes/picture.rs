@@ -58,8 +58,8 @@ fn window(run: &Scene<OwnNodes>, rate: u32) -> Window {
 /// The charts of a broadcast: how far the nodes lag behind the clients, and how many messages they
 /// send.
 fn broadcast(run: &Scene<OwnNodes>) -> Block {
-    // Use a fixed rate for the window, because these curves keep equally long a history at any
-    // rate.
+    // The window normally narrows as the request rate rises. These curves keep an equally long
+    // history at any rate, so size it as for one request a second.
     let activity = &run.system.activity;
     let window = window(run, 1);
     let line = |label, tone, curve: &Curve| window.steps(label, tone, curve.line(run.now()));

@@ -1,8 +1,9 @@
-//! Checkers for the stages of a learner's Raft.
+//! Checkers for the exercises in which a learner implements Raft step by step.
 //!
-//! Those named `raft-…` read the attributes that the task prescribes. Those named `store-…` see
-//! only what clients see, so they suit any replicated store. Those named `optional-raft-…` let a
-//! stage accept any store, and still hold one that has Raft's attributes to Raft's rules.
+//! Those named `raft-…` read the Python attributes that the task prescribes, such as `term`. Those
+//! named `store-…` see only what clients see, so they suit any replicated store. Those named
+//! `optional-raft-…` apply Raft's rules only if the program has those attributes, so an exercise
+//! can also accept other kinds of store.
 
 mod election;
 mod history;

@@ -46,7 +46,8 @@ fn leader(run: &Run) -> Result<NodeId, CommandError> {
     newest.ok_or_else(no_leader)
 }
 
-/// The other nodes on the leader's side, up or down, so that a restart finds the one that crashed.
+/// The other nodes on the leader's side of any partition. Crashed ones are included, so that
+/// `restart follower` finds the same node as the earlier `crash follower`.
 fn followers(run: &Run) -> Found {
     let leader = leader(run)?;
     let follows = |node: &NodeId| *node != leader && !run.network().is_cut(leader, *node);

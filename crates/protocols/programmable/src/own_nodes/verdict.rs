@@ -37,7 +37,8 @@ impl OwnNodes {
         }
     }
 
-    /// The verdict as a liveness goal. An inconclusive run is not held against the program.
+    /// The verdict as the state of the liveness property `passed`. An inconclusive run is not held
+    /// against the program.
     pub(super) fn goal(&self) -> LivenessState {
         if !self.has_verdict() || self.is_undecided() || self.is_right() && self.was_cut_short() {
             return LivenessState::Idle;

@@ -8,8 +8,9 @@ use crate::host::judge::Judge;
 use crate::host::message::{int, plain};
 use crate::host::workload::Workload;
 
-/// Replacements that make the metric `reason`, whose wording is fixed, clearer for display. The
-/// original phrases state what should have happened, but read as if it had.
+/// Replacements that turn an error in the metric `reason`, whose wording is fixed, into a clearer
+/// one for the stage. A phrase such as "is a whole number, not" states what should have happened,
+/// but reads as if it had.
 const DISPLAY_REPLACEMENTS: [(&str, &str); 4] = [
     (
         "the messages of read_ok are a list, not",

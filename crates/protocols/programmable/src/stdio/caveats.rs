@@ -208,9 +208,10 @@ fn failing_since(system: &Stdio, predicate: impl Fn(&Request) -> bool) -> Option
         .then(|| ends.max().unwrap_or(Time::ZERO))
 }
 
-/// A caveat if keys were replaced too soon to test an outage. A store has no final reads, so a
-/// write that a fault has lost is detected only if its key is still in use. A failover can happen
-/// at either end of an outage.
+/// A caveat if the clients moved on to fresh keys too soon to test an outage. `lin-kv` and the
+/// transactional workloads have no final reads, so a write that a fault has lost is detected only
+/// if its key is still in use. A failover can happen at either end of an outage, so both ends must
+/// fall between some key's write and a later read of it.
 fn short_lived_keys(system: &Stdio) -> Option<String> {
     let workload = system.params.workload;
     let outages = &system.outages;

@@ -39,7 +39,8 @@ pub fn results(run: &Scene<Stdio>) -> Results {
 }
 
 fn request(request: &history::Request, settings: &Settings) -> Request {
-    // Maelstrom records these requests as failed whatever went wrong, since they change nothing.
+    // These requests change nothing, so Maelstrom records them as definitely failed even after a
+    // timeout or an indefinite error.
     let is_idempotent = matches!(
         (settings.workload, request.body.kind()),
         (Workload::Broadcast | Workload::LinKv, "read") | (_, "list_committed_offsets")

@@ -17,14 +17,16 @@ use crate::host::workload::{
 /// `EARLY_ASSIGNMENTS` of those come eight times as often, or the consumers of a short test would
 /// have nothing to poll.
 const EARLY_ASSIGNMENTS: i64 = 16;
-/// A group of keys ends after about 1,000 operations, or 30 replacements of a key.
+/// All keys are replaced by a fresh group after about 1,000 operations, or once 30 single keys have
+/// been replaced for reaching their limit on writes.
 pub const OPERATIONS_PER_GROUP: u32 = 1_000;
 const REPLACEMENTS_PER_GROUP: u32 = 30;
 
 #[derive(Clone, Debug)]
 pub struct Generator {
     random: Stream,
-    /// How many values have been added to a set, requests made of registers or logs assigned.
+    /// A counter whose meaning depends on the workload: values added to a set, `lin-kv` requests
+    /// generated, or assignments of logs to Kafka consumers.
     count: i64,
     keys: Keys,
     registers: Registers,
@@ -110,7 +112,7 @@ impl Generator {
                 let (key, message) = keys.write(random, params);
                 kafka::send(log(key), message)
             }
-            // Maelstrom derives this workload from `pn-counter` by dropping the decrements, which
+            // Maelstrom derives `g-counter` from `pn-counter` by dropping the decrements, which
             // leaves more reads than additions.
             Workload::GCounter if random.index(3) > 0 => workload::read(),
             Workload::GCounter => counter::generate(workload, random),
@@ -130,8 +132,9 @@ fn log(key: i64) -> Datum {
     Datum::Text(key.to_string())
 }
 
-/// The keys in use. As in Elle, each is twice as popular as the next, and a full one is replaced.
-/// Now and then all are replaced at once, so that each group can be checked by itself.
+/// The keys in use. As in Elle, each is twice as popular as the next, and one that has reached its
+/// limit on writes is replaced. Now and then all are replaced at once by a fresh group, so that
+/// each group's history can be checked by itself.
 #[derive(Clone, Debug, Default)]
 pub struct Keys {
     active: Vec<Key>,
@@ -207,8 +210,9 @@ impl Keys {
         (key.number.into(), key.value.into())
     }
 
-    /// Returns a rejected transaction's operations to its keys' budgets, so that the keys outlive
-    /// an outage.
+    /// Stops counting a rejected transaction's operations towards the limits at which keys are
+    /// replaced. Otherwise an outage would use up the keys, and any writes that it lost would never
+    /// be read.
     fn refund(&mut self, request: &Request, params: &Params) {
         let earlier_groups = i64::from(self.limit) - i64::from(Self::per_group(params));
         for (function, number, _) in request

@@ -54,7 +54,8 @@ pub fn view(run: &Scene<Stdio>) -> (Topology, Mechanism) {
             _ => has_grid && params.topology.neighbours(from, settings).contains(&to),
         })
         .build();
-    // The services are on every side of a partition.
+    // Only the nodes belong to a side of a partition, since the services stay reachable from every
+    // side.
     cluster.sides.truncate(nodes);
     let deliveries = run.log().rev().filter_map(|(_, to, line)| match line {
         Line::Received(from, body) => Some(Delivery {

@@ -1,4 +1,5 @@
-//! The consistency models of transactions, and the checks that the host's levels lack.
+//! The consistency models for transactions, and the checker for read atomic, which the host's own
+//! `Consistency` levels do not include.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -101,7 +101,7 @@ impl Params {
         }
     }
 
-    /// Whether the clients behave as in 0.3.0, whose recordings depend on it.
+    /// Whether the clients behave as they did in Faultline 0.3.0, so that its recordings replay.
     pub const fn is_first_revision(&self) -> bool {
         self.revision == 1
     }
@@ -109,7 +109,7 @@ impl Params {
     pub fn settings(&self, values: &Values) -> Settings {
         let mut settings = Settings::read(values);
         settings.add_services();
-        // c0 only sets the nodes up.
+        // The extra client `c0` sends only `init` and `topology`.
         settings.add_clients((1..=self.clients()).chain([0]));
         settings.lasts = self.time_limit;
         settings.settle = Span::from_secs(10);
@@ -211,7 +211,8 @@ impl Profile for Stdio {
             return client.begin_final_read(out);
         }
         if !keys.is_empty() {
-            // Maelstrom's consumer asks for the committed offsets, but keeps using its own offsets.
+            // This request assigns logs to a Kafka consumer. As in Maelstrom, the consumer asks for
+            // their committed offsets, but keeps polling from its own.
             session.consumer = Consumer::new(keys, session.consumer.poll().get("offsets"));
         }
         client.invoke(command, out);

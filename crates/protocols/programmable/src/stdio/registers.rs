@@ -1,7 +1,8 @@
 //! Chooses the key for each `lin-kv` request.
 //!
-//! A key is replaced to keep its history short enough to check. Only requests that add to that
-//! history count, so a key outlives an outage, and writes that the outage lost can be detected.
+//! A key is replaced after a number of requests, to keep its history short enough to check.
+//! Requests that add nothing to that history, such as rejected ones, are not counted. So a key
+//! stays in use through an outage, and writes that the outage lost can be detected.
 
 use faultline_sim::Stream;
 
@@ -9,7 +10,8 @@ use crate::host::history::Request;
 use crate::host::message::Body;
 use crate::host::workload::register;
 
-/// After this many answered requests, a team of clients moves on to a fresh key.
+/// After this many answered requests, a team (the clients that share a key) moves on to a fresh
+/// key.
 pub const REQUESTS_PER_REGISTER: i64 = 100;
 /// A team also moves on to a fresh key after this many updates with an unknown outcome, since those
 /// slow the checker.
@@ -63,8 +65,8 @@ impl Registers {
         register::write(self.current[team].key, value)
     }
 
-    /// A compare-and-set on a team's key. One must succeed for the test to pass, so until one has,
-    /// it expects the last acknowledged value instead of `from`.
+    /// A compare-and-set on a team's key. The test passes only if some compare-and-set succeeds, so
+    /// until one has, this expects the key's last acknowledged value instead of the random `from`.
     pub fn cas(&self, team: usize, from: i64, to: i64) -> Body {
         let Register { key, value, .. } = self.current[team];
         let likeliest = value.filter(|_| !self.has_swapped);

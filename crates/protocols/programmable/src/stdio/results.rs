@@ -84,6 +84,6 @@ pub struct Results {
     /// For the same workloads, the values that were acknowledged or read, and then lost.
     pub lost: Vec<i64>,
     /// Whether as many requests succeeded as the parameter `availability` asks for. In `lin-kv`,
-    /// errors 20 and 22 count as successes.
+    /// errors 20 (no such key) and 22 (precondition failed) count as successes.
     pub is_available: bool,
 }

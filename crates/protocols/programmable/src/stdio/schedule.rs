@@ -14,7 +14,8 @@ use crate::host::message::Body;
 use crate::host::process::Node;
 use crate::host::workload::Workload;
 
-/// How long and how often the logs are polled for messages that nobody has seen.
+/// How long and how often the final reads of `kafka` keep polling for acknowledged messages that no
+/// poll has returned.
 const POLLING_DURATION: Span = Span::from_secs(10);
 const POLL_EVERY: Span = Span::from_millis(500);
 

@@ -44,11 +44,12 @@ impl Step {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Hold {
     Off,
-    /// At the first start, when all the nodes may be waiting for each other's replies.
+    /// Until the node sends its first message, or `at_most`. This is used at the first start, when
+    /// holding for longer could deadlock nodes that wait for each other's replies.
     UntilFirstMessage {
         at_most: Time,
     },
-    /// After a restart.
+    /// Until the node has finished its handshake. This is used after a restart.
     UntilReady,
 }
 

@@ -1,5 +1,6 @@
-//! The nodes' output messages and their times, in the form of a [`Program`]'s answers. A finished
-//! transcript is therefore an ordinary [`Tape`], and a running test answers with the output so far.
+//! The messages that the real processes wrote, and their times. The simulator reads them through
+//! the [`Program`] interface, as if they were a program's return values. A finished transcript is
+//! therefore an ordinary [`Tape`], and a running test answers with the output so far.
 
 use std::rc::Rc;
 
@@ -28,8 +29,9 @@ impl Output {
         Self { at, from, to, body }
     }
 
-    /// The answer to a question about this output, whose index is the turn's number. Where there
-    /// is no such output yet, the answer is [`Datum::None`].
+    /// This output's time or its message, whichever `turn` asks for. `turn.node` selects the
+    /// question, and `turn.number` is the output's index. Where there is no such output yet, the
+    /// caller answers [`Datum::None`].
     pub fn answer(&self, turn: Turn) -> Datum {
         if turn.node == TIME {
             return Datum::Int(self.at.as_nanos() as i64);

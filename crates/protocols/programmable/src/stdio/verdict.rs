@@ -28,8 +28,9 @@ pub fn conclude(system: &Stdio) -> Verdict {
     if let Some(finding) = judge.mistake(Category::Incorrect) {
         return incorrect(finding.clone());
     }
-    // Maelstrom treats a malformed response as a failed request, so one decides the verdict only
-    // where a failed request would.
+    // Maelstrom treats a malformed response as a failed request. So it fails the run only if it is
+    // the request blamed for unavailability, a final read, or a read of a value that no client
+    // writes.
     let unavailability = unavailability(system);
     let others =
         numbered(history).filter(|(_, request)| request.is_final || has_foreign_value(request));

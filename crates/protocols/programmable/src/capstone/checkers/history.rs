@@ -83,8 +83,9 @@ impl Operation {
 pub fn operations(lab: &Lab) -> Result<Vec<Operation>, Breach> {
     let requests = requests(lab)?;
     let mut operations = calls(lab);
-    // `alive()` notices a recovery only at the next ping, so a recovered replica counts as
-    // responsive only a little later.
+    // A program that relies on `alive()` learns of a recovery only at the next ping. So a replica
+    // counts as responsive only if it also missed no request in the two timeouts before the
+    // operation.
     let timeout = lab.scene::<Capstone>().config().timeout;
     for operation in &mut operations {
         let began = operation.began;
@@ -107,7 +108,8 @@ pub fn operations(lab: &Lab) -> Result<Vec<Operation>, Breach> {
     Ok(operations)
 }
 
-/// The calls that `survive()` made, from the commands with which it marks them.
+/// The reads and writes that the built-in client loop `survive()` made, rebuilt from the commands
+/// that it issues at the start and end of each.
 fn calls(lab: &Lab) -> Vec<Operation> {
     let mut operations: Vec<Operation> = Vec::new();
     let commands = lab.program_commands().into_iter();

@@ -52,8 +52,8 @@ pub fn keeps_up(lab: &Lab, min_rate: f64) -> Result<(), Breach> {
     if survived == MAJORITY {
         return Ok(());
     }
-    // Only the latest simulation has a tally, so rewind a copy of the run to the end of the failed
-    // one.
+    // The explanation needs per-machine request counts, which are kept only for the latest
+    // simulation. So rewind a copy of the run to the end of the failed one.
     let mut at_failure = lab.clone();
     at_failure.seek(ended, u64::MAX);
     let (failure, machine) = explain(at_failure.scene(), attempt);

@@ -13,8 +13,8 @@ use crate::caption::{Caption, label_once};
 
 impl Diagram for Site {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
-        // The full caption also counts the queued requests, so shorten it while the queues are
-        // hidden.
+        // The full caption counts the requests in progress, which include the queued ones. So use
+        // the short caption while the lesson hides the queues.
         let Caption { short, tone, .. } = &self.caption;
         if pen.shows("queues") || *tone == Tone::Bad || self.rate.is_none() {
             self.caption.paint(pen)

@@ -6,7 +6,7 @@ use faultline_view::{NodeKind, Topology};
 
 use super::Site;
 
-/// The least height of a row that holds text, in units.
+/// The least height of a row that holds text, in units of the font size.
 const ROW_HEIGHT_MIN: f32 = 1.45;
 
 /// The cells of one kind of machine.

@@ -154,7 +154,8 @@ pub fn check(history: &History, settings: &Settings) -> Result<(), Box<Finding>>
     for (index, _) in numbered(history) {
         check_poll_has_no_gaps(history, index, &logs, settings)?;
     }
-    // Maelstrom never looks at the offsets that a node lists.
+    // Maelstrom does not check the results of `list_committed_offsets`, so skip that check for
+    // programs written for it.
     if settings.is_external {
         Ok(())
     } else {
@@ -299,8 +300,9 @@ fn check_poll_has_no_gaps(
     Ok(())
 }
 
-/// Checks the committed offsets that nodes list. A consumer that resumed beyond what was processed
-/// would miss messages. Maelstrom lets it resume just after the committed offset.
+/// Checks that no node lists a committed offset beyond any that a client has asked to commit, since
+/// a consumer that resumed there would miss messages. One past such an offset is allowed, because
+/// Maelstrom lets a consumer resume there.
 fn check_committed_offsets(
     history: &History,
     logs: &Index,

@@ -72,8 +72,8 @@ pub fn invocation(request: &Body) -> Option<(String, Action)> {
 /// The action that a request performed, if that is known.
 pub fn completion(request: &Body, outcome: &Outcome) -> Option<Action> {
     if let Outcome::Rejected(_) = outcome {
-        // No key ever holds this value, so the failed compare-and-set linearizes anywhere as a
-        // no-op.
+        // A rejected request has no effect, so record it as a failed compare-and-set of a value
+        // that no key ever holds. That linearizes anywhere as a no-op.
         return Some(Action::Cas {
             expected: Some("nothing".into()),
             new: None,
@@ -90,7 +90,8 @@ pub fn completion(request: &Body, outcome: &Outcome) -> Option<Action> {
     Some(action)
 }
 
-/// Whether a request succeeded by Maelstrom's standard, by which errors 20 and 22 are failures.
+/// Whether a request succeeded by Maelstrom's standard, by which errors 20 (no such key) and 22
+/// (precondition failed) are failures.
 pub fn has_succeeded(request: &Request) -> bool {
     let response = request.outcome.response();
     response.is_some_and(|body| body.kind() != "error")

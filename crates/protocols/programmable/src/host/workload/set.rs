@@ -119,7 +119,9 @@ pub fn missing(history: &History, settings: &Settings) -> Option<Finding> {
         let reads = early_reads(history, settings.workload);
         first_missing(history, settings, &|value, add, read| {
             let witness = &history[reads.get(&(value, 0))?.1];
-            // Final reads overlap, and may differ on a value that has only just arrived.
+            // Final reads run concurrently, so they may differ on a value that has only just
+            // arrived. Require the value only if the read that returned it ended before this one
+            // began, or if it has had half of the settling time to spread.
             let spread = add.received.map(|at| at + settings.settle.scaled(0.5));
             let is_due = |at: Option<Time>| at.is_some_and(|at| at <= read.start);
             (is_due(witness.end) || is_due(spread))
@@ -150,12 +152,13 @@ fn first_missing(
     })
 }
 
-/// Measures how long values take to become stable. Returns, for each value known to be in the set,
-/// the time until the last read that missed it, and separately the values that a final read missed.
-/// `transit` is the time that a client's messages add to a request; without allowing for it, each
-/// latency would look that much shorter.
+/// Measures how long values take to become stable, that is, to appear in every later read. Returns,
+/// for each value known to be in the set, the time until the last read that missed it, and
+/// separately the values that a final read missed. `transit` is the time that a client's messages
+/// add to a request; without allowing for it, each latency would look that much shorter.
 ///
-/// A value is known from its acknowledgement, or for Jepsen from its first read if that is sooner.
+/// A value is known to be in the set once it is acknowledged. For an external program it is, as in
+/// Jepsen, known from its first read if that is sooner.
 pub fn stability(history: &History, settings: &Settings, transit: Span) -> (Vec<Span>, Vec<i64>) {
     let workload = settings.workload;
     let reads = if settings.is_external {

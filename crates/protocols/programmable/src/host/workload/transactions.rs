@@ -141,7 +141,7 @@ pub fn export(history: &History) -> Vec<Transaction> {
 }
 
 /// For each transaction, whether it was aborted and none of its writes was read. Such transactions
-/// take part in no anomaly, and an outage can add thousands of them to a group.
+/// take part in no anomaly and are worth skipping, since an outage can produce thousands of them.
 fn unobserved_aborts(history: &History) -> Vec<bool> {
     let mut is_unobserved: Vec<bool> = history
         .iter()
@@ -167,8 +167,9 @@ fn unobserved_aborts(history: &History) -> Vec<bool> {
     is_unobserved
 }
 
-/// The transactions on each group of keys, with their indices in the history. Only a final read
-/// spans groups, and it is split.
+/// Splits the history into groups that can be checked separately, each with its transactions'
+/// indices in the history. Clients use one group of keys at a time and then move on, so only a
+/// final read spans groups, and it is split among them.
 fn groups(history: &History, settings: &Settings) -> Vec<(Vec<usize>, Vec<Transaction>)> {
     let mut groups: Vec<(Vec<usize>, Vec<Transaction>)> = Vec::new();
     let is_skipped = if settings.is_external {
@@ -292,7 +293,8 @@ pub fn explain(violation: &Violation, history: &History) -> Finding {
     let requests: Vec<_> = involved.iter().map(|index| places[*index]).collect();
     let name = |index: usize| transaction_name(places[index]);
     let text = lost_update(anomaly, name).unwrap_or_else(|| anomaly.text(name));
-    // Real time may have fixed the order of writes without being an edge of the cycle.
+    // A serializable history can fail only on real-time order. The cycle may not show that, since
+    // real time can fix the order of writes without being one of its edges, so say it in the title.
     let title = if violation.is_serializable {
         "Serializable, but not in real-time order".into()
     } else {
@@ -304,8 +306,8 @@ pub fn explain(violation: &Violation, history: &History) -> Finding {
     }
 }
 
-/// The anomaly's keys, the values that the involved transactions wrote to them, and any element of
-/// a faulty read that may be the reason.
+/// The keys and values to keep when an anomaly's transactions are quoted: its keys, the values that
+/// those transactions wrote to them, and any element of a faulty read that may be the reason.
 fn accused(anomaly: &Anomaly, involved: &[usize], transactions: &[Transaction]) -> Accused {
     let keys: Vec<String> = match anomaly {
         Anomaly::Cycle(cycle) => cycle.iter().filter_map(|edge| edge.key.clone()).collect(),

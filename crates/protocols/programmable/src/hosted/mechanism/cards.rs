@@ -9,7 +9,8 @@ use super::{Actor, Stage, items, radius, side};
 use crate::hosted::item::Item;
 use crate::hosted::widgets::Card;
 
-/// Lengths in units: from one line of a card to the next, around its contents, and between cards.
+/// Lengths in units of the font size: from one line of a card to the next, around its contents, and
+/// between cards.
 const PITCH: f32 = 1.42;
 const PADDING: (f32, f32) = (0.55, 0.25);
 const GAP: f32 = 0.3;

@@ -1,4 +1,5 @@
-//! Measures and draws the items of a node's row or a board's cell.
+//! Measures and draws the items (text, chips, bars, queues and so on) in a row of a node's state,
+//! or in a cell of a table or grid.
 
 mod meters;
 mod places;
@@ -11,8 +12,8 @@ use faultline_view::mechanism::{Pen, TextStyle};
 
 use crate::hosted::item::{Form, Item};
 
-/// Lengths in units: the height of a chip and of a tray, the gap between two items, and a bar's
-/// length.
+/// Lengths in units of the font size: the height of a chip and of a tray, the gap between two
+/// items, and a bar's length.
 const CHIP_HEIGHT: f32 = 1.25;
 pub const TRAY: f32 = 1.65;
 const GAP: f32 = 0.22;
@@ -20,7 +21,7 @@ const BAR_LENGTH: f32 = 2.2;
 /// The greatest height of anything but a tile in a board's cell, in units.
 const CELL_HEIGHT_MAX: f32 = 1.9;
 
-/// An item's minimum and preferred widths, without a queue's words.
+/// An item's minimum and preferred widths, without the label that may follow a log or queue.
 pub fn bare_widths(item: &Item, pen: &Pen) -> (f32, f32) {
     let unit = pen.unit;
     let bold = pen.small(Tone::Ink).bold();
@@ -47,7 +48,7 @@ pub fn bare_widths(item: &Item, pen: &Pen) -> (f32, f32) {
     }
 }
 
-/// The width of the words that follow a queue.
+/// The width of the label that follows a log or queue.
 fn suffix_width(item: &Item, pen: &Pen) -> f32 {
     match item {
         Item::Places(_) | Item::Dots(_) if !item.words().is_empty() => {
@@ -97,7 +98,8 @@ pub fn height(items: &[Item], pen: &Pen) -> f32 {
     items.iter().map(units).fold(CHIP_HEIGHT, f32::max) * pen.unit
 }
 
-/// Draws text, shortened if necessary. Any shortening is reported to the legibility check.
+/// Draws text, shortened if necessary. Any shortening is recorded, so that a layout test can fail
+/// on it.
 pub fn fitted_text(text: &str, at: Point, style: TextStyle, available: f32, pen: &mut Pen) {
     if style.width(text) <= available + 0.5 {
         pen.text(text, at, style);
@@ -165,7 +167,7 @@ fn paint_item(item: &Item, rect: Rect, pen: &mut Pen) {
     }
 }
 
-/// Draws an item over a whole rectangle, without a queue's words.
+/// Draws an item over a whole rectangle, without the label that may follow a log or queue.
 pub fn paint_bare(item: &Item, rect: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let at = rect.at(0.0, 0.5);

@@ -21,8 +21,8 @@ use key::Key;
 
 use crate::hosted::Hosted;
 
-/// Stage widths, in units. From the first, boards can stand beside the nodes or each other. From
-/// the second, they always stand beside the nodes.
+/// Stage widths, in units of the font size. From the first, boards can stand beside the nodes or
+/// each other. From the second, they always stand beside the nodes.
 const TWO_COLUMNS_WIDTH_MIN: f32 = 30.0;
 const WIDE_STAGE_WIDTH: f32 = 62.0;
 /// The stage's width and height, in units, beyond which the picture is enlarged. `ENLARGEMENT_MAX`

@@ -1,4 +1,5 @@
-//! The layout for a narrow or crowded stage: the cards become the rows of one table.
+//! The layout for a narrow or crowded stage: the nodes' cards (the state that each shows) become
+//! the rows of one table.
 
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::Pen;
@@ -7,7 +8,8 @@ use faultline_view::{NodeStatus, Tone, Topology};
 use super::{Stage, items, radius};
 use crate::hosted::widgets::{Card, Row};
 
-/// Lengths in units: from one line to the next at most and at least, and between two fields.
+/// Lengths in units of the font size: from one line to the next at most and at least, and between
+/// two fields.
 const PITCH: (f32, f32) = (1.55, 1.27);
 const GAP: f32 = 0.7;
 /// The most that the table takes of a narrow stage's height.

@@ -17,12 +17,14 @@ use crate::host::workload::transactions::{self, Violation};
 const QUOTED_MAX: usize = 4;
 /// The most steps of a cycle that are described.
 const STEPS_MAX: usize = 7;
-/// The pairs of a poll that are quoted, unless more are accused.
+/// The most `[offset, message]` pairs quoted from a Kafka poll. Pairs whose message the finding is
+/// about are kept even beyond this limit.
 const PAIRS_MAX: usize = 3;
 
 /// A sentence for each of a finding's requests, with a space before each.
 pub fn requests(finding: &Finding, history: &History, settings: &Settings) -> String {
-    // The steps of a long cycle name its values already, and leave no room to repeat them.
+    // For a long cycle of transactions, quote only the blamed request. The cycle's description
+    // already names the values, and leaves no room to repeat them.
     let is_long_cycle = settings.workload.is_transactional() && finding.requests.len() > QUOTED_MAX;
     let quoted = if is_long_cycle { 0 } else { QUOTED_MAX };
     let mut sentences = String::new();
@@ -68,7 +70,8 @@ fn describe_poll(request: &Request, accused: &Accused) -> Option<String> {
     ))
 }
 
-/// An anomaly in which each step of a cycle names the values that were written.
+/// Like `transactions::explain`, but the description of each step of a cycle also names the values
+/// that were written.
 pub fn with_values(violation: &Violation, history: &History) -> Finding {
     let mut finding = transactions::explain(violation, history);
     if let Anomaly::Cycle(cycle) = &violation.anomaly {

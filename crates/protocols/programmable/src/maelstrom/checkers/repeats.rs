@@ -27,7 +27,7 @@ struct StoredWrite<'a> {
     value: &'a Datum,
 }
 
-/// Explains an anomaly by its cause, if a transaction was applied twice before it.
+/// If a node applied a transaction twice before the anomaly, reports that as the anomaly's cause.
 pub fn explain(lab: &Lab, finding: &Finding) -> Option<Breach> {
     let run = lab.scene::<Maelstrom>();
     let history = &run.system.judge.history;
@@ -148,7 +148,8 @@ fn mentions(entry: &Entry, name: &str, value: &Datum) -> usize {
     words.filter(|word| *word == value).count()
 }
 
-/// A clause about a value in the response that did not exist until the transaction was `stored`.
+/// Evidence that a transaction ran again after its writes were first stored at `stored`: a clause
+/// about a value that it read, but that did not exist until then.
 fn later_read(lab: &Lab, history: &History, request: &Request, stored: Time) -> Option<String> {
     let operations: Vec<_> = request.operations().collect();
     let mut reads = operations

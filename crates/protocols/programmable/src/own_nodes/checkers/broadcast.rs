@@ -17,7 +17,8 @@ use crate::sentences::seconds;
 /// More nodes than this are counted instead of named.
 const NAMES_MAX: usize = 4;
 
-/// The mark that makes the stage follow a value.
+/// The text by which a failed check asks the stage to highlight the nodes and messages that have
+/// this value.
 pub fn mark(value: i64) -> String {
     format!("value {value}")
 }

@@ -169,13 +169,15 @@ fn ignored_addition<'a>(
     let additions = exchanges.filter(was_counted).filter_map(|exchange| {
         let ack = success(exchange, "add")?;
         let delta = exchange.request.number("delta")?;
-        // An earlier acknowledgement answered a copy of the request.
+        // An acknowledgement sent before this request arrived must have answered a duplicate of it,
+        // so skip such additions.
         (delta > 0 && ack.sent > exchange.received).then_some((exchange, ack, delta))
     });
     let (stored, ignored): (Vec<_>, Vec<_>) =
         additions.partition(|(exchange, ack, _)| had_effect(exchange, ack));
-    // The program may count in a place that its state does not show, such as a global variable.
-    // Then only a crash brings its count back to zero.
+    // If no addition had a visible effect, the program may be counting where its state does not
+    // show, such as in a global variable. Blame an addition then only if the read returned zero and
+    // no crash explains that.
     let (exchange, ack, delta) = ignored.first()?;
     let crash = trace.interruption(ack.from, ack.sent.at, lab.now());
     if stored.is_empty() && (count > 0 || crash.is_some()) {

@@ -1,7 +1,7 @@
 //! Checks that nodes stop resending a broadcast value that has arrived.
 //!
-//! Anti-entropy never stops and is allowed, so only traffic that looks like retries counts: a
-//! request that is never answered, or one message for each of several values.
+//! Anti-entropy never stops and is allowed, so only traffic that looks like retries counts: repeats
+//! of a request that was never answered, or repeats of several values in a separate message each.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -96,7 +96,8 @@ fn is_unanswered(trace: &Trace, request: &Message) -> bool {
     id.is_some() && !trace.messages.iter().any(answers)
 }
 
-/// Whether, from `period` before this message on, its sender sent out every value that it had.
+/// Whether `last` is part of anti-entropy rather than a retry: from `period` before it onwards, its
+/// sender sent out every value that it had received by then.
 fn is_anti_entropy(carriers: &[Carrier], last: &Message, period: Span) -> bool {
     let is_old = |at: Time| at + period < last.sent.at;
     let mut known = BTreeSet::<i64>::new();

@@ -12,7 +12,7 @@ use faultline_sim::{
 use super::super::OwnNodes;
 use crate::sentences::seconds;
 
-/// A point in a run. The entry orders events that happen at the same time.
+/// A point in a run. The trace entry's ID orders events that happen at the same time.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Moment {
     pub at: Time,

@@ -61,12 +61,13 @@ impl Spread {
         Self { nodes, up, values }
     }
 
-    /// The value whose holders are tinted.
+    /// The value whose spread is highlighted, by tinting the nodes that have it.
     pub fn followed(&self) -> Option<Value> {
         self.values.first().copied()
     }
 
-    /// A copy with the marked value (as in "value 7") in front; `None` if no other value is marked.
+    /// A copy that highlights the value which the text beside the stage names, as in "value 7".
+    /// `None` if the text names none, or names the one that is highlighted already.
     pub fn following_marked(&self, pen: &Pen) -> Option<Self> {
         let is_marked = |value: &Value| pen.is_marked(&format!("value {}", value.value));
         let index = self
@@ -84,7 +85,8 @@ impl Spread {
             let text = "No value has been broadcast yet.";
             return Caption::new(text.into(), text.into(), Tone::Ink);
         };
-        // A crashed node is not drawn in blue.
+        // Crashed nodes are not tinted, so if only they have the value, the caption must not say
+        // "shown in blue".
         if holders != 0 && holders & self.up == 0 {
             let full = format!("Value {value} has not reached any node that is still up.");
             return Caption::new(full, format!("No live node has value {value}."), HIGHLIGHT);

@@ -72,7 +72,8 @@ pub fn fields(run: &Scene<OwnNodes>, has_values: bool) -> Vec<Field> {
             }
         }
     }
-    // Hide `seen`, because the boxes of broadcast values already show its contents.
+    // Hide a variable named `seen`, the usual name for a node's set of broadcast values, because
+    // the field `values` already shows them.
     fields.retain(|field| !has_values || field.name != "seen");
     if activity.has_timers {
         fields.push(field("next timer", Source::Timer, &|id| timer(run, id)));

@@ -55,7 +55,7 @@ fn column_width(field: &Field, wording: usize, pen: &Pen) -> f32 {
     content.max(style.bold().width(&field.name)) + unit * 0.6
 }
 
-/// The height of the two lines above a column, in units.
+/// The height of the two lines above a column, in units of the font size.
 const HEADER_HEIGHT: f32 = 2.1;
 
 /// Draws a row for each node. Fields that do not fit side by side continue in another band of rows,

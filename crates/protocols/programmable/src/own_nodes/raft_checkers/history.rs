@@ -43,7 +43,7 @@ pub struct Moment {
 }
 
 impl Moment {
-    /// A breach in the call that made this change.
+    /// A failed check that blames the handler call which made this change.
     pub fn breach(&self, found: String) -> Breach {
         Breach::new(found).at(self.at).on_node(self.node)
     }
@@ -66,7 +66,8 @@ impl Moment {
     }
 }
 
-/// Which attributes a stage prescribes.
+/// Which attributes an exercise requires: `term` and `leader` for elections, plus `entries` and
+/// `committed` for the log.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Attributes {
     Election,

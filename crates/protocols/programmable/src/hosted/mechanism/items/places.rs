@@ -7,7 +7,7 @@ use faultline_view::mechanism::Pen;
 use super::{CHIP_HEIGHT, GAP, bare_widths, paint_bare};
 use crate::hosted::item::{Dots, Form, Item, Places};
 
-/// The least and the usual room for the arrow between two steps, in units.
+/// The least and the usual room for the arrow between two steps, in units of the font size.
 const ARROW_WIDTHS: (f32, f32) = (0.55, 1.2);
 /// How many items a narrow log or queue still shows.
 const VISIBLE_ITEMS_MIN: usize = 2;

@@ -7,7 +7,7 @@ use faultline_view::mechanism::Pen;
 use super::fitted_text;
 use crate::hosted::item::Tile;
 
-/// The room that a sign takes beside the words, in units.
+/// The room that a sign takes beside the words, in units of the font size.
 const SIGN_WIDTH: f32 = 1.15;
 
 pub fn widths(tile: &Tile, pen: &Pen) -> (f32, f32) {

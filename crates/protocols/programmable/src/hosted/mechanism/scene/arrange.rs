@@ -13,8 +13,8 @@ use super::backdrop::Region;
 use super::plate;
 use crate::hosted::mechanism::{items, side};
 
-/// Candidate sizes: a node's radius in units, whether its plate is terse, and the cost of choosing
-/// it.
+/// Candidate sizes: a node's radius in units of the font size, whether its plate is compact
+/// (smaller type and no caption), and the cost of choosing it.
 const SIZES: [(f32, bool, f32); 8] = [
     (2.4, false, 0.0),
     (1.95, false, 1.0),
@@ -38,7 +38,7 @@ const SPREAD_MAX: (f32, f32) = (38.0, 20.0);
 /// The room for a node's timer and badge, around a region's nodes, and for its name, in units.
 const NODE_MARGIN: f32 = 0.45;
 const REGION_MARGINS: (f32, f32) = (0.3, 1.15);
-/// The room for the ring with which a goal marks a node, in units.
+/// The room for the ring that is drawn around a node during a goal, in units.
 const RING_MARGIN: f32 = 0.68;
 /// The cost of a value that has to stand outside its node.
 const VALUE_OUTSIDE_COST: f32 = 5.0;

@@ -10,7 +10,7 @@ use super::sheet::Sheet;
 use crate::hosted::widgets::Fields;
 use crate::hosted::{Hosted, timeline};
 
-/// Lengths in units: the room around a board's contents, across and down.
+/// Lengths in units of the font size: the room around a board's contents, across and down.
 const PADDING: (f32, f32) = (0.5, 0.35);
 /// Lengths in units: the height of a timeline's heading and axis, the minimum and preferred heights
 /// of a lane, and the minimum and preferred widths of the timeline.

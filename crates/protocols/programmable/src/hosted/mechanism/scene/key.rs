@@ -7,7 +7,7 @@ use faultline_view::{Label, Tone, Topology};
 use crate::hosted::mechanism::items::fitted_text;
 use crate::hosted::widgets::Fields;
 
-/// Lengths in units: a line, the room for a dot, and the gap after an entry.
+/// Lengths in units of the font size: a line, the room for a dot, and the gap after an entry.
 const LINE_HEIGHT: f32 = 1.25;
 const DOT_WIDTH: f32 = 1.0;
 const GAP: f32 = 0.8;

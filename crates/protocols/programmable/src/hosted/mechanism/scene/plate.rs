@@ -10,7 +10,8 @@ use crate::hosted::item::Item;
 use crate::hosted::mechanism::items;
 use crate::hosted::widgets::{Card, Row};
 
-/// Lengths in units: the width at which a caption wraps, the widest row, and the gap between rows.
+/// Lengths in units of the font size: the width at which a caption wraps, the widest row, and the
+/// gap between rows.
 const CAPTION_WIDTH: f32 = 9.5;
 const ROW_WIDTH_MAX: f32 = 18.0;
 const GAP: f32 = 0.25;
@@ -147,7 +148,8 @@ pub fn paint(actor: &Actor, seat: &Seat, plan: &Plan, pen: &mut Pen) {
         NodeStatus::Paused => Some(("Paused", Tone::Muted)),
     };
     match status {
-        // The plate has no line for this status, but the node's shape shows it anyway.
+        // The status normally replaces the node's role. This node has no role line, and among so
+        // many nodes a separate label would be ambiguous, so only its shape shows the status.
         Some(_) if actor.largest.role.is_empty() && plan.seats.len() > STATUS_LABEL_NODES_MAX => {}
         Some((text, tone)) if actor.largest.role.is_empty() => {
             let label = Callout::new(seat.body.inset(-pen.unit * 0.3, -pen.unit * 0.3), seat.side);

@@ -9,7 +9,8 @@ use crate::hosted::item::{self, Item};
 use crate::hosted::mechanism::items;
 use crate::hosted::widgets::{COLUMNS_MAX, Fields};
 
-/// Lengths in units: a line of text, the gap between cells, and a row's preferred extra height.
+/// Lengths in units of the font size: a line of text, the gap between cells, and a row's preferred
+/// extra height.
 const LINE_HEIGHT: f32 = 1.3;
 const GAP: f32 = 0.25;
 const ROW_EXTRA_HEIGHT: f32 = 0.95;
@@ -81,7 +82,7 @@ fn cell(items: Fields, now: f64) -> Cell {
         .collect()
 }
 
-/// The colour by which a grid's key counts a cell.
+/// A cell's colour, by which a grid's legend counts the cells of each kind.
 fn colour(cell: &Cell) -> Option<Tone> {
     cell.first().map(|item| item.tone().unwrap_or(Tone::Hair))
 }

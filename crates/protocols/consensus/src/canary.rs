@@ -104,7 +104,8 @@ pub struct Canary {
     phases: States<Phase>,
     blocked: Stopwatch,
     agreement: Agreement,
-    /// The new model's share under the latest version, in percent.
+    /// The new model's share of traffic over time, in percent, according to the newest traffic
+    /// split that any node uses.
     share: Curve,
     /// The highest error rate of any running node, in percent.
     errors: Curve,
@@ -166,7 +167,7 @@ fn newest(world: &World<Node>) -> Routing {
 struct Agreement {
     /// The total number of entries at the previous check.
     entries: usize,
-    /// Two states were committed for one version.
+    /// Two different traffic splits were committed with the same version number.
     is_version_broken: bool,
     /// A proposal was committed by one node and aborted by another.
     is_decision_broken: bool,

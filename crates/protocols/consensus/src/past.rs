@@ -8,7 +8,8 @@ use faultline_view::chart::Stretch;
 /// Sentences, each with its time.
 pub type Events = Vec<(Time, String)>;
 
-/// One row of a recorder as a chart's lane.
+/// Converts the states recorded for one row, such as a node, into a chart's lane of labelled,
+/// coloured intervals.
 pub fn lane<T: Copy + PartialEq>(
     states: &States<T>,
     row: NodeId,

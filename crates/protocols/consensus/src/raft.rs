@@ -276,8 +276,9 @@ impl System for Raft {
     fn is_awaited(run: &Scene<Self>) -> bool {
         run.running().any(|id| match run.node(id) {
             Node::Client(client) => client.is_awaited(),
-            // Only reads count here. The terminal reports the outcome of a write at a node
-            // separately, and other commands need not wait for it.
+            // Of the requests that users make directly at a server, only reads count as awaited.
+            // The terminal reports the outcome of such a write separately, so other commands need
+            // not wait for it.
             Node::Server(server) => server
                 .local_requests
                 .iter()

@@ -118,8 +118,9 @@ pub struct Transactions {
     ledger: Ledger,
     crash: Option<(Time, NodeId)>,
     settings: Settings,
-    /// The longest interval between requests so far. Deadlines use it, so that a wait that began at
-    /// a low request rate keeps its deadline when the rate rises.
+    /// The longest interval between requests so far. The liveness deadline is based on it rather
+    /// than on the current interval, so that raising the request rate does not shorten a wait that
+    /// has already begun.
     longest_interval: Span,
     journal: Journal,
 }

@@ -284,7 +284,8 @@ impl System for Bully {
         into.state("running since", &readable(state.started_at));
     }
 
-    /// The nodes' logs, followed by the rows that the workshop's visualiser would show.
+    /// The nodes' logs, followed by a row for each node with its port and role, as the workshop's
+    /// `visualize_election.py` prints them.
     fn text(run: &Scene<Self>) -> String {
         run.log_text(|node| format!("Node {}", id(node)).into()) + "\n" + &console::rows(run)
     }

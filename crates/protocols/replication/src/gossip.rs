@@ -112,9 +112,9 @@ const PLAYGROUND: Playground = Playground {
     speed: 1.0,
 };
 
-/// Unless a vector has changed, the nodes are scanned only once every `nodes / NODES_PER_EVENT`
-/// events, so a large cluster's crash is noticed late. A scan after every event would cost more
-/// than the run itself.
+/// Counting the live and informed nodes takes a scan of the whole cluster, which after every event
+/// would cost more than the run itself. So unless a version vector has changed, the scan runs only
+/// once every `nodes / NODES_PER_EVENT` events, and a crash in a large cluster is noticed late.
 const NODES_PER_EVENT: u64 = 16;
 /// The most nodes that the text output lists.
 const ROWS_MAX: u32 = 50;
@@ -494,7 +494,8 @@ fn neighbours(words: &Words, names: Names) -> Result<OwnCommand<Gossip>, Command
 /// Formats a version or a version vector.
 type Formatter = fn(&dyn Display) -> String;
 
-/// At most `rows_max` rows of the workshop's visualiser, then how the last update spread.
+/// A text report: a row with the port and version vector of each node, up to `rows_max`, then how
+/// the last update spread.
 fn report(run: &Scene<Gossip>, rows_max: u32, formatter: Formatter) -> String {
     let mut out = String::new();
     for id in run.ids().take(rows_max as usize) {
@@ -523,7 +524,8 @@ fn report(run: &Scene<Gossip>, rows_max: u32, formatter: Formatter) -> String {
     )
 }
 
-/// A node in the workshop's visualiser: its name, its port, and its versions or that it is down.
+/// A node's row, as the workshop's `visualize_gossip.py` prints it: its name, its port, and its
+/// version vector or that it is down.
 fn row(run: &Scene<Gossip>, id: NodeId, formatter: Formatter) -> [Label; 3] {
     let number = id.0 + 1;
     let state = match run.status(id) {

@@ -1,4 +1,5 @@
-//! Highlights the nodes that the narration names, where their labels are bare numbers.
+//! Highlights the nodes that a lesson's narration mentions. Text that the narration quotes is
+//! highlighted automatically, but a node labelled "2" does not match the words "node 2".
 
 use faultline_view::mechanism::{ClusterLayout, Pen};
 use faultline_view::{Tone, Topology};

@@ -8,12 +8,13 @@ use faultline_view::picture::{Block, dots, either, grid, group, text, with_least
 /// The least height at which a chart is legible, in multiples of the font size.
 const MIN_CHART_HEIGHT: f32 = 8.94;
 
-/// The chart or, where its lines would merge, a simpler picture.
+/// The chart or, if the pane is too short for it to be legible, a simpler picture.
 pub(crate) fn chart_or(chart: Block, simpler: Block) -> Block {
     either([with_least_height(chart, MIN_CHART_HEIGHT), simpler])
 }
 
-/// The chart, or a heap of dots for each count, such as "7 stale".
+/// The chart or, if the pane is too short for it, a heap of dots for each count, with a caption
+/// such as "7 stale".
 pub(crate) fn chart_or_heaps(chart: Block, counts: &[(u64, &str, Tone)]) -> Block {
     let counts = counts.iter().filter(|(count, ..)| *count > 0);
     let (heaps, captions): (Vec<Block>, Vec<Block>) = counts

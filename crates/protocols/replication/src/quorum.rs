@@ -193,7 +193,7 @@ impl Quorum {
         }
     }
 
-    /// A request as the workshop's program prints it.
+    /// Formats a request and its outcome as the workshop's `visualize_availability.py` prints them.
     fn format_request(&self, request: &Request) -> String {
         let needed = request.needed;
         let mut out = match &request.kind {
@@ -384,8 +384,8 @@ impl System for Quorum {
         [title.into(), format!("W = {w}, R = {r} of {n}")]
     }
 
-    /// Schedules the failure trials, or the steps of the workshop's program: three reads, with a
-    /// node killed before the second and before the third.
+    /// Schedules the scenario's commands. The random failures scenario has its trials. The workshop
+    /// demo has three reads, with a node killed before the second and before the third.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         match Settings::read(values).scenario {
             Scenario::Guide => {}
@@ -432,8 +432,9 @@ impl System for Quorum {
     }
 
     fn is_awaited(run: &Scene<Self>) -> bool {
-        // Ignore a roaming client's automatic requests, because in an outage one of them is always
-        // open.
+        // In the roaming scenario, count only the requests that a user made. The client also sends
+        // requests on a fixed schedule, and in an outage one of those is always open, so the wait
+        // would never end.
         let is_relevant =
             |request: &Request| request.origin == Origin::Command || !run.config().is_roaming();
         let is_waiting = |id| matches!(run.node(id), Node::Client(client) if client.open.iter().any(is_relevant));

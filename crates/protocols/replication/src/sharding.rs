@@ -168,7 +168,7 @@ fn keys_max(run: &Scene<Sharding>) -> u32 {
         .unwrap_or(0)
 }
 
-/// Keys on the fullest node over the mean of the members.
+/// The number of keys on the fullest node, divided by the mean number per member.
 fn max_over_mean(run: &Scene<Sharding>) -> f64 {
     let members = run.system.nodes().members.len() as f64;
     f64::from(keys_max(run)) * members / run.system.nodes().copy_count() as f64
@@ -334,7 +334,7 @@ impl System for Sharding {
         }
     }
 
-    /// The planned change.
+    /// Schedules the join or leave that the `change` setting asks for.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let settings = Settings::read(values);
         let (node, edit) = match settings.change {
@@ -388,8 +388,9 @@ impl System for Sharding {
                 OwnCommand::new(format!("locate {key}"), move |run: &mut Scene<Self>| {
                     let keys = run.config();
                     let located = run.config().key(&key);
-                    // Call the placement now, so that the program's answer for this key is recorded
-                    // on its tape. The picture reads it from there.
+                    // Look up the key's owner now, although the result is unused, so that any call
+                    // to the learner's program is recorded on its tape. The picture later reads the
+                    // answer from the tape.
                     run.system.nodes().owner(&located, keys.hash(&located));
                     run.system.located = Some(located);
                     run.system.narrator.locate(run.world.now(), &key);

@@ -44,8 +44,9 @@ impl Node {
         self.tested_version >= self.routing.version
     }
 
-    /// Whether a proposal relies on a model that has not been tried. A user may skip steps, but may
-    /// not replace the old model before the new one has served any request.
+    /// Whether a proposal gives more traffic to the new model before it has been tested. Each
+    /// automatic stage after the first needs a request served at the current share. A user may skip
+    /// stages, but may not go to 100% before the new model has served any request.
     fn is_premature(&self, state: Routing) -> bool {
         match state.why {
             Why::Step => state.percent > STEPS[0] && !self.is_tested(),
@@ -106,7 +107,9 @@ impl Node {
             let mut vote = self.vote(state, out);
             if vote.yes && self.is_premature(state) {
                 vote = Vote::no("the canary has served no request");
-                // The earlier steps were aborted, so start over instead of skipping them.
+                // The automatic rollout moves on to the next stage even after an abort, so it can
+                // get here without having tested the earlier stages. Start it over instead of
+                // skipping them.
                 self.tried_percent = 0;
             }
             self.veto = (!vote.yes).then_some(COORDINATOR);

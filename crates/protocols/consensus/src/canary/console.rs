@@ -1,4 +1,5 @@
-//! The terminal commands of the rollout guide.
+//! The terminal's scripts for the canary deployment guide, a tutorial written for real machines
+//! whose command lines users can paste here.
 
 use std::fmt::Write;
 

@@ -14,7 +14,7 @@ pub struct Routing {
     pub why: Why,
 }
 
-/// Why a state was proposed.
+/// Why a traffic split was proposed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Why {
     /// The next stage of the automatic rollout.
@@ -63,7 +63,8 @@ pub struct Disk {
     pub log: Vec<(Routing, Status)>,
     /// The latest transaction in the log. A `Prepare` for an older one is refused.
     pub newest: u32,
-    /// The log is complete for all transactions after this one; `None` on a new disk.
+    /// The log is complete for all transactions after this one, so the node has not voted on any of
+    /// them that is missing from it. `None` on a new or erased disk, until the node starts.
     pub knows_after: Option<u32>,
 }
 

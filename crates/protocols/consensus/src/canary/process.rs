@@ -14,8 +14,8 @@ use super::log::{Disk, Routing, Why};
 /// Node A, which proposes and decides. The others are participants.
 pub const COORDINATOR: NodeId = NodeId(0);
 pub const NODES: u32 = 3;
-/// The most that a node's health drifts per vote, and the best that it can get: p95 latency in
-/// milliseconds, and error rate in percent.
+/// A node's p95 latency (in milliseconds) and error rate (in percent) drift at random before each
+/// vote. These are the largest change in one drift, and the lowest values that a drift can reach.
 const MAX_DRIFT: Health = health(5.0, 1.0);
 const BEST_HEALTH: Health = health(60.0, 1.0);
 /// A degraded node's latency and error rate, as a multiple of their limits.
@@ -380,8 +380,9 @@ impl Process for Node {
 
     fn on_restart(&mut self, out: &mut Outbox<'_, Self>) {
         if out.disk().knows_after.is_none() {
-            // The disk was erased. A continues from a transaction number that it has never used,
-            // and a participant cannot know which proposals it voted for.
+            // The disk was erased. The coordinator continues from a transaction number that it has
+            // never used. A participant cannot know which proposals it voted for, so it never again
+            // takes a missing log entry as proof that it has not voted.
             let before = match out.me() {
                 COORDINATOR => out.first_number(),
                 _ => u32::MAX,

@@ -1,5 +1,5 @@
-//! The guide's runs, fixed schedules, crashes at every step, random faults, and runs that leave out
-//! a rule.
+//! Tests the rollout: the runs that the canary deployment guide describes, fixed schedules, crashes
+//! at every step, random faults, and runs that leave out a safety rule.
 
 use std::collections::BTreeSet;
 
@@ -39,7 +39,8 @@ fn expect_rollout(lab: &Lab, expected: [u32; 3], blocked: f64) {
     expect_safe(lab);
 }
 
-/// With the guide's error rate, every proposal is aborted and all nodes keep the old model.
+/// The default error rate, taken from the guide, is above the health limit. So every proposal is
+/// aborted and all nodes keep the old model.
 #[test]
 fn default_error_rate_aborts_every_proposal() {
     let counts = ["commits", "aborts", "predictions_v2"];
@@ -79,7 +80,7 @@ fn default_error_rate_aborts_every_proposal() {
 #[test]
 fn a_single_no_vote_aborts() {
     for node in ["A", "B", "C"] {
-        // Schedule P01, with each node in turn voting No.
+        // Each node in turn becomes unhealthy and votes No.
         let commands = format!("1s rollout 20; 3s degrade {node}; 3100ms rollout 50");
         let params = format!("{MANUAL} roll_back=false");
         let lab = play::<Canary>(&params, &commands, "10s", 1);
@@ -104,8 +105,8 @@ fn a_single_no_vote_aborts() {
     assert_eq!(number(&dead, "aborts"), 1.0);
 }
 
-/// P02 and P05: no node knows the decision, so B and C wait indefinitely. A restarts, finds no
-/// decision and aborts.
+/// Coordinator A crashes before deciding. No node knows the decision, so B and C wait indefinitely.
+/// A restarts, finds no decision and aborts.
 #[test]
 fn prepared_participants_block_without_the_coordinator() {
     for seed in seeds(20, 200) {
@@ -127,13 +128,14 @@ fn prepared_participants_block_without_the_coordinator() {
         let lab = play::<Canary>(params, &with_recovery, "601s", seed);
         expect_rollout(&lab, [0; 3], 0.0);
         assert_eq!(number(&lab, "aborts"), 1.0, "{}", replay(&lab));
-        // B and C cannot help each other, and A has lost its log.
+        // If A restarts with an empty disk, B and C stay blocked: neither knows the decision, and A
+        // no longer knows of the proposal.
         let empty = format!("{commands}; 600s restart A --empty; 603s rollout 50");
         expect_rollout(&play::<Canary>(params, &empty, "620s", seed), [0; 3], 2.0);
     }
 }
 
-/// P03: A crashes after deciding, before any participant hears. When it restarts, all commit.
+/// A crashes after deciding, before any participant hears. When it restarts, all commit.
 #[test]
 fn a_logged_decision_survives_a_coordinator_crash() {
     let commands = "1s latency 100-100ms; 2s rollout 20; 2150ms cut A>B; 2150ms cut A>C; \
@@ -160,7 +162,7 @@ fn another_participant_can_supply_the_decision() {
     assert!(aborted(B) && aborted(C), "{}", replay(&lab));
 }
 
-/// P06: a duplicate of an old `Prepare` arrives after the decision, and blocks no node.
+/// A duplicate of an old `Prepare` arrives after the decision, and blocks no node.
 #[test]
 fn an_old_proposal_is_refused() {
     let settings = Settings::read(

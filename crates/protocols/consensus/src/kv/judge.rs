@@ -45,12 +45,13 @@ pub fn value(operation: &Operation) -> Option<&str> {
 }
 
 impl HistoryChecker {
-    /// As [`Verdict::is_linearizable`], for all keys together.
+    /// Whether the history of all keys is linearizable; `None` if the checker ran out of budget.
+    /// See [`Verdict::is_linearizable`].
     pub fn is_linearizable(&self) -> Option<bool> {
         self.checker.verdict().is_linearizable()
     }
 
-    /// Passes on the operations that have begun or ended since the previous call.
+    /// Feeds the checker the operations that have begun or ended since the previous call.
     pub fn observe(&mut self, operations: &[Arc<Operation>], response_count: u64) {
         if self.violation.is_some() {
             return;
@@ -79,7 +80,7 @@ impl HistoryChecker {
         }
     }
 
-    /// Passes on the responses that arrived before a time, in order of arrival.
+    /// Feeds the checker the responses that arrived before the time `before`, in order of arrival.
     fn feed_responses(&mut self, operations: &[Arc<Operation>], before: u64) {
         let answer = |index: &usize| Some((operations[*index].end?, *index));
         while let Some((end, index)) = self.awaited.iter().filter_map(answer).min()

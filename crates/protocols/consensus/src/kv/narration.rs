@@ -12,8 +12,8 @@ use crate::past::Events;
 
 pub(super) fn latest_events(run: &Scene<Kv>, count: usize) -> Events {
     let mut events = run.system.leadership.events(run.now(), count);
-    // Take each client's latest operations separately. The list is sorted by start time, and only
-    // within one client is that also the order in which they end.
+    // Find the latest responses for each client separately. Operations are sorted by start time,
+    // which is also the order of their responses only within one client.
     for client in run.config().clients() {
         let all = run.operations().iter().rev();
         let client_operations = all.filter(|operation| operation.client == u64::from(client.0));

@@ -16,11 +16,13 @@ use crate::raft::picture::who_leads;
 
 /// How many of the latest seconds are shown.
 const WINDOW_SECS: f64 = 4.0;
-/// A read that is quicker than this, in seconds, has its result beside its box.
+/// A read that takes less than this many seconds has too narrow a box for its result, which is
+/// written beside the box instead.
 const QUICK_READ_SECS: f64 = 0.5;
-/// Only the replicas that can be nearest to a client have a row; the mechanism shows all.
+/// The most replicas that get a row in the timeline. There are at most five clients, so no further
+/// replica can be a client's nearest. The mechanism shows them all.
 const REPLICAS_SHOWN: usize = 5;
-/// The palette's colours without grey and black.
+/// How many of the palette's colours are used for values: all but grey and black.
 const COLOUR_COUNT: u32 = 6;
 
 pub(super) fn view(run: &Scene<Kv>) -> View {

@@ -10,7 +10,8 @@ use faultline_view::Label;
 use super::chat::{Request, hash};
 use super::process::{Answer, Ask, Message, Node, Reads, Settings, Timer};
 
-/// The key that stands for the public messages in a history of operations.
+/// The linearizability checker sees the chat's public messages as the value of one key, which has
+/// this name.
 const KEY: &str = "texts";
 /// The key names of the key-value workload.
 pub const KEYS: [&str; 5] = ["x", "y", "z", "u", "v"];
@@ -48,7 +49,8 @@ pub struct Client {
     pub test: Test,
     /// Tests that passed.
     passed: u32,
-    /// Whether an earlier test has created its accounts, as far as the client knows.
+    /// Whether an earlier chat test has created the accounts for alice and bob, as far as the
+    /// client knows.
     has_accounts: bool,
     /// Whether a user or a test has made any request.
     pub has_user: bool,
@@ -139,7 +141,8 @@ impl Client {
         self.schedule(position / f64::from(settings.users.clients), out);
     }
 
-    /// Schedules the next request after the interval plus `share` of it.
+    /// Schedules the next automatic request after one interval, plus an extra fraction `share` of
+    /// an interval.
     fn schedule(&mut self, share: f64, out: &mut Out) {
         let every = out.config().write_every;
         self.next_request =

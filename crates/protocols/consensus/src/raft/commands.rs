@@ -20,7 +20,7 @@ const TEXT_CHARS_MAX: usize = 40;
 const RATE_MAX: f64 = 10.0;
 /// The most nodes there can be.
 pub const NODES_MAX: u32 = 12;
-/// The verb that may add a node to the world.
+/// The command that adds a member to the cluster, which may spawn a new simulated node.
 pub const ADD_MEMBER: &str = "add-member";
 /// The verbs whose response the client prints.
 pub const CHAT_VERBS: &[&str] = &[
@@ -249,8 +249,8 @@ fn say(words: &Words, names: Names) -> Result<RaftCommand, CommandError> {
         command_text,
         move |run: &mut Scene<Raft>| {
             let node = node.map_or_else(|| current_leader(run), Ok)?;
-            // The node may not exist yet, because an `add-member` later on the timeline already
-            // makes its name valid.
+            // A node's name is accepted if an `add-member` anywhere on the timeline can create it.
+            // If that command comes after this one, the node does not exist yet.
             if run.status(node).is_none() {
                 return Err(CommandError(format!("there is no node {node} yet")));
             }

@@ -1,4 +1,5 @@
-//! The terminal commands of the chat guide, and what they print.
+//! The terminal's scripts and their output for the chat guide, a tutorial on a Raft-based chat that
+//! was written for real machines.
 
 use faultline_runtime::commands::Names;
 use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Prints, Script, Typed, UNDECIDED};
@@ -48,8 +49,8 @@ fn fail(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     if let Some(typed) = demo::typed(run, line) {
         return typed;
     }
-    // Reject the command now instead of placing it on the timeline. There, a later `--fail-leader`
-    // would make the refused crash happen after all.
+    // Reject the command now instead of placing it on the timeline. A later `--fail-leader` changes
+    // a parameter of the whole run, so on replay the refused crash would happen after all.
     if let Some(name) = line.positional() {
         check_may_fail(run, Names(&run.names).node(name)?)?;
     }
@@ -79,7 +80,8 @@ fn chat(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     }))
 }
 
-/// Prints the outcome of a write at a node.
+/// Handles `say`, which writes directly at a server instead of through the client, and prints the
+/// write's outcome.
 fn say(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     let now = lab.now();
     let since = lab.scene::<Raft>().line_count();
@@ -161,8 +163,8 @@ pub fn show_status(run: &mut Scene<Raft>) -> Result<(), CommandError> {
     Ok(())
 }
 
-/// Each node's status line, with the leader marked. The lines that `show_status` logs cannot gain
-/// this mark, because they are part of a run's fingerprint.
+/// Each node's status line, with the leader marked. `show_status` logs the same lines without the
+/// mark, and cannot add it, because logged lines are part of a run's fingerprint.
 pub fn status_table(run: &Scene<Raft>) -> String {
     let row = |node| {
         let mut row = status_line(run, node);

@@ -1,4 +1,5 @@
-//! The chat guide's demo, which runs nodes 1 and 2 on one machine and the rest on another.
+//! Simulates `distributed_demo.py`, the script in the chat guide that runs nodes 1 and 2 on one
+//! machine and the rest on another.
 //!
 //! The terminal is on one machine at a time. Commands on the timeline record which, so that a link
 //! and *Undo* restore it.
@@ -180,7 +181,8 @@ fn switch_instructions(run: &Scene<Raft>, machine: Machine) -> String {
     }
 }
 
-/// The commands of the demo's prompt that differ from the plain ones; none unless it is running.
+/// Handles the terminal commands that are specific to the demo: `machine` and, while the demo is
+/// running, `exit`, `start` and `fail`. Returns `None` for any other command.
 pub fn typed(run: &Scene<Raft>, line: &CommandLine) -> ReadTyped {
     let here = run.system.demo.machine();
     let command = |command: String, text: &str| Typed {
@@ -210,8 +212,9 @@ pub fn typed(run: &Scene<Raft>, line: &CommandLine) -> ReadTyped {
         "start" => local_node(run, here?, line).map(|node| fault(format!("restart {node}"))),
         "fail" => local_node(run, here?, line).and_then(|node| {
             check_may_fail(run, node)?;
-            // Place `crash` rather than `fail`, which would be refused on replay if the demo were
-            // later restarted without --fail-leader.
+            // Put `crash` on the timeline rather than `fail`. Restarting the demo without
+            // --fail-leader changes a parameter of the whole run, so on replay a `fail` of the
+            // first leader would be refused.
             Ok(fault(format!("crash {node}")))
         }),
         _ => return None,

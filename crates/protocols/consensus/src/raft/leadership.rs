@@ -10,8 +10,8 @@ use super::process::Node;
 use super::server::Role;
 use crate::past::{Events, lane};
 
-/// The row that records the cluster's leader. It reuses the client's id, since a client has no
-/// role.
+/// Roles are recorded in one row per node id. The client has no role, so its row is used to record
+/// the cluster's current leader.
 const CLUSTER: NodeId = super::CLIENT;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -40,7 +40,8 @@ impl RoleState {
         }
     }
 
-    /// Describes the change from `before`, unless a fault's sentence already covers it.
+    /// Describes the change of role from `before`. Returns `None` if there is nothing to report, as
+    /// for a crash or a pause, which are narrated as faults.
     fn describe_change_from(self, before: Self) -> Option<String> {
         Some(match (before, self) {
             (Self::Paused, _) => return None,

@@ -15,7 +15,7 @@ use super::server::Role;
 
 /// No view shows more entries of a log than this.
 pub const MAX_ENTRIES_SHOWN: u32 = 8;
-/// The palette's colours without grey and black.
+/// How many of the palette's colours are used for terms: all but grey and black.
 const COLOUR_COUNT: u32 = 6;
 
 /// The colour of a term.
@@ -98,8 +98,9 @@ impl Logs {
         last + 1 - columns..=last
     }
 
-    /// Runs of indexes with the same terms, each as first index, last index, terms and colour.
-    /// Where logs conflict, every term is named, such as "1 or 2".
+    /// Groups consecutive indexes whose entries have the same terms, for labelling. Each group is
+    /// its first index, last index, label and colour. Where logs conflict, the label names every
+    /// term, such as "1 or 2".
     pub fn terms(&self, window: RangeInclusive<u32>) -> Vec<(u32, u32, String, Tone)> {
         let mut runs: Vec<(u32, u32, String, Tone)> = Vec::new();
         for index in window {

@@ -25,17 +25,19 @@ const RING_WIDTH: f32 = 29.0;
 const CLIENT_WIDTH: f32 = 4.0;
 /// The least and the greatest width of the logs beside the ring, in units.
 const LOGS_WIDTH: (f32, f32) = (17.8, 36.0);
-/// The width of three log entries. During a goal, the ring shrinks to leave the logs at least this
-/// much.
+/// The least width of the logs during a goal, in units, which fits three entries. The ring shrinks
+/// to leave this much.
 const GOAL_LOGS_WIDTH: f32 = 14.5;
 const CHAT_WIDTH: f32 = 10.5;
-/// If the canvas's ratio of width to height exceeds this, there is no result picture beside it, so
-/// the mechanism draws the logs itself.
+/// A canvas whose ratio of width to height exceeds this is taken to fill the stage. The results
+/// picture, which normally shows the logs, is then not beside it, so the mechanism draws them
+/// itself.
 const FULL_STAGE_ASPECT: f32 = 2.3;
 
 struct Replication {
     ring: Ring,
-    /// None while the run is only about elections.
+    /// `None` while the client is inactive and nothing has been written, when only elections are of
+    /// interest.
     logs: Option<Logs>,
     chat: Option<ChatWindow>,
     /// Whether a user has made a request. Until then, a narrow stage shows the logs instead of the

@@ -1,4 +1,4 @@
-//! The results: who led when and, once there are writes, the logs beneath each other.
+//! The results: a chart of who led when and, once there are writes, a table of every node's log.
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{seconds, table};

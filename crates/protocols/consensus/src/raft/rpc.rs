@@ -18,7 +18,8 @@ pub struct RequestVote {
     pub last: EntryId,
     /// Whether this only asks if the vote would be granted, which changes no state.
     pub pre_vote: bool,
-    /// Whether the leader asked for this election, so that hearing from it is no reason to refuse.
+    /// Whether this election is part of a leadership transfer. If so, a voter must not ignore the
+    /// request merely because it still hears from the leader.
     pub transfer: bool,
 }
 
@@ -30,7 +31,8 @@ pub struct Vote {
     pub granted: bool,
     /// Copied from the request.
     pub pre_vote: bool,
-    /// The voter's disk. A vote counts only if this is the disk named in the configuration.
+    /// The id of the voter's disk, which changes when the disk is erased. A vote counts only if
+    /// this is the id in the cluster's configuration.
     pub disk: DiskId,
 }
 
@@ -43,7 +45,8 @@ pub struct AppendEntries {
     pub entries: Entries,
     /// The leader's commit index.
     pub leader_commit: u32,
-    /// The time on the leader's clock. The reply echoes it, for reads that bypass the log.
+    /// The send time on the leader's clock. The reply echoes it, which tells the leader how
+    /// recently it was still accepted as leader. Reads that bypass the log rely on that.
     pub sent: Time,
 }
 
@@ -55,7 +58,7 @@ pub struct AppendReply {
     pub success: bool,
     /// On success, the logs match up to this index. On failure, they match at most up to it.
     pub index: u32,
-    /// The follower's disk, by which the leader notices that it has been erased.
+    /// The id of the follower's disk. A new id tells the leader that the disk has been erased.
     pub disk: DiskId,
     /// Copied from the request.
     pub sent: Time,

@@ -111,7 +111,8 @@ pub struct Leader {
     reads: Vec<PendingRead>,
     /// The target of a leadership transfer, and when the transfer began.
     transfer: Option<(NodeId, Time)>,
-    /// Whether it has sent `TimeoutNow`, which voids its lease.
+    /// Whether it has sent `TimeoutNow`. The target can then be elected at once, so this leader may
+    /// no longer serve reads from its lease.
     has_handed_over: bool,
 }
 
@@ -119,7 +120,7 @@ pub struct Leader {
 #[derive(Clone, Debug)]
 pub struct Peer {
     pub node: NodeId,
-    /// The newest disk that the peer is known to use.
+    /// The latest known id of the peer's disk, which increases when the disk is erased.
     disk: DiskId,
     /// The index of the next entry to send.
     next_index: u32,

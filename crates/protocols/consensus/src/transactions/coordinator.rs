@@ -25,7 +25,8 @@ pub struct PendingRequest {
     /// When the request arrived, by the coordinator's clock. Retries keep this timestamp, so that
     /// wait-die eventually favours them.
     pub(super) since: Time,
-    /// The same moment in true time, for the checker.
+    /// When the request arrived in simulation time, free of clock skew, for the serializability
+    /// checker.
     arrived: Time,
 }
 

@@ -10,8 +10,9 @@ use super::process::Id;
 
 /// Only the first transactions are checked, up to this many.
 const CHECKED_MAX: usize = 1_000;
-/// How often the checker may poll for permission to continue. This bounds work and not time, so
-/// that the verdict is the same on every computer.
+/// The search's budget. The checker periodically asks whether it may continue, and is stopped when
+/// it has asked this many times. This bounds work and not time, so that the verdict is the same on
+/// every computer.
 const POLLS_MAX: u32 = 8;
 
 /// The transactions in the order in which they were decided.
@@ -22,7 +23,8 @@ const POLLS_MAX: u32 = 8;
 #[derive(Clone)]
 pub struct History {
     all: Vec<(Id, Rc<Transaction>)>,
-    /// Each account's value after all transactions, as long as their order explains every read.
+    /// Each account's value after replaying the transactions in the order of their decisions.
+    /// `None` once a read has not matched that replay.
     serial: Option<Vec<(String, String)>>,
     /// The cached result of the search, until the history next changes.
     search_result: OnceCell<Option<bool>>,

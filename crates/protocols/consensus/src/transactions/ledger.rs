@@ -11,7 +11,7 @@ use super::{coins, shard, totals};
 /// sentence for each lock would be too much.
 const MAX_DETAILED_ACCOUNTS: usize = 2;
 
-/// Whether each account is followed in detail.
+/// Whether there are few enough accounts to chart each balance and narrate each lock.
 pub fn is_small(settings: &Settings) -> bool {
     settings.accounts as usize <= MAX_DETAILED_ACCOUNTS
 }

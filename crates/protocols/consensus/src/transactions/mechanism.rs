@@ -50,7 +50,8 @@ struct Bank {
 }
 
 pub(super) fn colour(coordinator: NodeId) -> Tone {
-    // Green comes last, because a green lock would suggest a commit.
+    // Green goes to the last coordinator, because locks have their coordinator's colour and a green
+    // lock would suggest a commit.
     Tone::Series([0, 3, 2, 1][coordinator.index()])
 }
 

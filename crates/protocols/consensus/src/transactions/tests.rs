@@ -75,7 +75,7 @@ fn expect_safe(lab: &Lab) {
     );
 }
 
-/// P01: A and B vote Yes. C votes No, because an older transaction has locked Cleo's account.
+/// Shards A and B vote Yes. C votes No, because an older transaction has locked Cleo's account.
 #[test]
 fn a_single_no_vote_aborts() {
     let mut lab = play::<Transactions>(MANUAL, "1s get Cleo", "1s", 1);
@@ -98,8 +98,8 @@ fn a_single_no_vote_aborts() {
     expect_safe(&lab);
 }
 
-/// P02: K crashes before deciding. The shards stay prepared, which blocks other transactions on the
-/// same accounts. K restarts, finds no commit record, and answers with an abort.
+/// Coordinator K crashes before deciding. The shards stay prepared, which blocks other transactions
+/// on the same accounts. K restarts, finds no commit record, and answers with an abort.
 #[test]
 fn prepared_shards_block_without_the_coordinator() {
     let mut lab = play::<Transactions>(MANUAL, "1s transfer Ann Ben 30", "1s", 1);
@@ -120,7 +120,7 @@ fn prepared_shards_block_without_the_coordinator() {
     expect_safe(&lab);
 }
 
-/// P03: K crashes after logging the commit, before sending it. When K restarts, all shards commit.
+/// K crashes after logging the commit, before sending it. When K restarts, all shards commit.
 #[test]
 fn a_logged_commit_survives_a_coordinator_crash() {
     let mut lab = play::<Transactions>(MANUAL, "1s transfer Ann Ben 30", "1s", 1);
@@ -134,7 +134,7 @@ fn a_logged_commit_survives_a_coordinator_crash() {
     expect_safe(&lab);
 }
 
-/// P04: A has applied the commit and B is unreachable. A reader of both waits, then sees both
+/// Shard A has applied the commit and B is unreachable. A reader of both waits, then sees both
 /// writes.
 #[test]
 fn a_partly_applied_commit_is_never_read() {
@@ -173,7 +173,7 @@ fn a_partly_applied_commit_is_never_read() {
     );
 }
 
-/// P05: a prepared shard that hears no decision asks K, and does not decide alone.
+/// A prepared shard that hears no decision asks K, and does not decide alone.
 #[test]
 fn a_shard_in_doubt_asks_for_the_decision() {
     for (params, conserved) in [
@@ -191,7 +191,7 @@ fn a_shard_in_doubt_asks_for_the_decision() {
     }
 }
 
-/// P06: a duplicate `Prepare` arrives after the decision, and locks nothing.
+/// A duplicate `Prepare` arrives after the decision, and locks nothing.
 #[test]
 fn an_old_request_is_refused() {
     let mut lab = play::<Transactions>(MANUAL, "1s transfer Ann Ben 30", "10s", 1);

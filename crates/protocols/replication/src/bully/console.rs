@@ -1,4 +1,5 @@
-//! The workshop guide's leader election scripts and ports.
+//! The terminal's leader election scripts and ports. They imitate those of the workshop, a tutorial
+//! written for real machines.
 
 use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Script, Typed};
 use faultline_runtime::{CommandError, Lab, Scene};
@@ -31,7 +32,7 @@ fn endpoints(lab: &Lab) -> Vec<Endpoint> {
         .collect()
 }
 
-/// The visualiser's row for each node.
+/// The output of `visualize_election.py`: a row for each node with its port and role.
 pub fn rows(run: &Scene<Bully>) -> String {
     let row = |node| {
         let role = match role(run, node) {

@@ -23,21 +23,22 @@ pub enum Kind {
     CoordinatorTimeout,
 }
 
-/// A timeout, a message to several nodes, or all the OKs that answer one.
+/// One step of an election: a timeout, an Election or Coordinator message sent to several nodes, or
+/// all the OKs that answer one Election.
 #[derive(Clone, Copy, Debug)]
 pub struct Step {
     pub at: Time,
     pub kind: Kind,
     /// The node that sends or times out; for OKs, the node that receives them.
     pub node: NodeId,
-    /// The nodes at the other end, one bit each.
+    /// The recipients or, for OKs, the senders, as a bit mask of node indexes.
     peers: u16,
     /// The peers whose message is dropped or goes to a crashed node.
     lost: u16,
 }
 
 impl Step {
-    /// The nodes at the other end, each with whether its message is lost.
+    /// The recipients or, for OKs, the senders, each with whether its message is lost.
     pub fn peers(self) -> impl Iterator<Item = (NodeId, bool)> + Clone {
         let peers = (0..u16::BITS).filter(move |bit| self.peers >> bit & 1 == 1);
         peers.map(move |bit| (NodeId(bit), self.lost >> bit & 1 == 1))

@@ -122,7 +122,8 @@ impl Diagram for ElectionDiagram {
             .last()
             .filter(|top| top.side == Side::Right && self.nodes > 3)
         {
-            // Messages that the top node drops pile up beside it, and its label stays clear of them.
+            // The messages that the top node drops are drawn beside it, so reserve that space to
+            // keep its label off them.
             pen.reserve(top.rect().inset(-0.24 * layout.radius - 0.9 * unit, 0.0));
         }
         halo::around_named_nodes(cluster, &layout, pen);

@@ -1,4 +1,5 @@
-//! A run's result, for the headline and the sentence that describes an experiment.
+//! A summary of a run, from which the headline and the sentence that reports an experiment's result
+//! are built.
 
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{Span, Time, World};

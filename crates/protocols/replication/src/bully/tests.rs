@@ -77,8 +77,8 @@ fn the_highest_running_node_leads() {
     }
 }
 
-/// Measured on the workshop's program: about 2 to 4 s after the kill node 2 leads, and 1 s after
-/// its restart node 3 does.
+/// The expected timing was measured on the workshop's real implementation: node 2 leads about 2 to
+/// 4 s after node 3 is killed, and node 3 leads again 1 s after it restarts.
 #[test]
 fn the_next_highest_takes_over_and_the_highest_takes_it_back() {
     let commands = [("10s", "kill 3"), ("20s", "restart 3")];

@@ -1,4 +1,5 @@
-//! The workshop guide's gossip scripts, ports and HTTP API.
+//! The terminal's gossip scripts, ports and HTTP API. They imitate those of the workshop, a
+//! tutorial written for real machines.
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::excerpt;
@@ -19,8 +20,8 @@ const SCRIPTS: &[Script] = &[
         start,
     ),
     Script::new("visualize_gossip.py", &[], |_, _| {
-        // Incarnations are left out. A script starts its node by restarting it, so otherwise every
-        // version would show one.
+        // Print versions without their incarnation, such as "(life 2)". `gossip_node.py` starts a
+        // node by restarting it, so otherwise every update would show one.
         Ok(Typed::live(|lab| {
             report(lab.scene(), SCREEN_ROWS, |versions| format!("{versions:#}"))
         }))

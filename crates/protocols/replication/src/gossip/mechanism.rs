@@ -63,8 +63,8 @@ struct Spread {
     repaired: Vec<NodeId>,
 }
 
-/// The nodes of a crowd that anti-entropy informed. In push mode, those are the nodes that were
-/// informed by any message but a push.
+/// The nodes that got the update through anti-entropy, to be drawn in their own colour. Only found
+/// for a crowd in push mode, where they are the nodes that were informed by any message but a push.
 fn repaired(run: &Scene<Gossip>) -> Vec<NodeId> {
     if !matches!(run.config().mode, Mode::Push) || run.node_count() <= RING_MAX_NODES {
         return Vec::new();
@@ -135,7 +135,8 @@ impl Diagram for Spread {
         if may_show_growth && growth_fits && pen.shows("growth") {
             return self.paint_beside_growth(cluster, pen);
         }
-        // The other modes are compared with push on charts of their own.
+        // Replace the crowd with the growth chart only in push mode. The other modes are compared
+        // with push on charts of their own.
         if may_show_growth && self.is_push && pen.shows("curve") {
             let (heading, columns) = area.split_top(2.8 * unit);
             pen.reserve(heading);
@@ -180,7 +181,8 @@ impl Diagram for Spread {
         pen.reserve(heading);
         self.heading(field::strides(cluster) != [1, 1], heading, pen);
         let tree = beside.filter(|area| pen.shows("tree") && area.height > 7.0 * unit);
-        // In a small cluster every chain is easy to follow, so none is picked out.
+        // Highlight the longest chain of infections only in a crowd. In a small cluster every chain
+        // is easy to follow.
         let has_chain = tree.is_some() && cluster.nodes.len() > RING_MAX_NODES as usize;
         if let Some(area) = tree {
             branches::paint(self, has_chain, area, pen);

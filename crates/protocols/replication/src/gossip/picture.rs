@@ -1,4 +1,5 @@
-//! The view: the spread beside the logistic curve, and the rows of the workshop's visualiser.
+//! The gossip view: a chart of the share of informed nodes against the theoretical logistic curve,
+//! and a table of each node's port and version vector.
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
@@ -17,18 +18,20 @@ use crate::low_pane::chart_or;
 
 /// The table of version vectors is shown for at most this many nodes.
 const ROWS_MAX: u32 = 16;
-/// The number of points plotted on the logistic curve, which is flat after three times the usual
-/// time to spread.
+/// The number of points plotted on the logistic curve. They span about three times the expected
+/// time to spread, after which the curve is flat.
 const CURVE_POINTS: u32 = 192;
 /// The time axis's initial length, as a multiple of the expected time to spread.
 const AXIS_LENGTH_FACTOR: f64 = 1.1;
 /// The time axis starts out no longer than this many seconds, however slow the spread.
 const INITIAL_AXIS_MAX_SECONDS: f64 = 60.0;
-/// An update that is still on its first node after this many seconds is called out.
+/// If the update is still only on its first node after this many seconds, and its line is too low
+/// to see, the chart says so in a note.
 const STALLED_SECONDS: f64 = 5.0;
 /// A line below this percentage is indistinguishable from the axis.
 const VISIBLE_PERCENT: f64 = 2.0;
-/// There is always room for this many columns, so that two short runs have the same scale.
+/// A pane too short for the chart shows a column for each round instead. There is always room for
+/// this many columns, so that two short runs have the same scale.
 const COLUMNS_MIN: u64 = 16;
 /// Only this many of the latest rounds have a column.
 pub(super) const COLUMNS_MAX: u64 = 40;
@@ -162,7 +165,8 @@ fn spread(run: &Scene<Gossip>) -> Chart {
     let counts = [(start, 1.0)].into_iter().chain(counts);
     let measured: Vec<_> = counts.map(|(at, count)| (at, percent(count))).collect();
 
-    // The axis stops soon after the last change, so that a long calm does not squeeze the curve.
+    // End the time axis soon after the number of informed nodes last changed, so that a long flat
+    // tail does not squeeze the curve.
     let last_change = system
         .informed
         .points()

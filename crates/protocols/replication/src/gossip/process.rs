@@ -271,8 +271,8 @@ impl Process for Node {
                 out.send(from, Message::State { exchange, versions });
             }
             Message::PushPull { exchange, .. } => {
-                // A node that overwrites must reply with its earlier vector, or the sender would
-                // only get its own vector back.
+                // Under `Merge::Latest`, the received vector replaces this node's own. So reply
+                // with the vector from before the merge, or the sender would only get its own back.
                 let earlier = self.versions.clone();
                 self.merge_from(from, &message, out);
                 let versions = match out.config().merge {

@@ -1,4 +1,4 @@
-//! A run's result, for the sentence that describes an experiment.
+//! A summary of a run, from which the sentence that reports an experiment's result is built.
 
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::Span;

@@ -28,7 +28,8 @@ fn mean(values: &[f64]) -> f64 {
     values.iter().sum::<f64>() / values.len() as f64
 }
 
-/// Measured on the workshop's program, 20,000 runs: mean 4.5 s, p95 8.2 s.
+/// The expected times were measured over 20,000 runs of the workshop's real implementation: mean
+/// 4.5 s, p95 8.2 s.
 #[test]
 fn four_nodes_learn_an_update_in_four_and_a_half_seconds() {
     let spread_times = spread_times(&[], "30s", 200);
@@ -87,7 +88,8 @@ fn fanout_picks_distinct_peers_and_never_the_sender() {
     assert!(rounds.len() >= 45 && rounds.values().all(|others| others.len() == 4));
 }
 
-/// A node that counts from 0 again still makes a newer version, which no other node has yet.
+/// A node whose disk was emptied counts its updates from 0 again. Its next update must still count
+/// as newer than any version that the other nodes have.
 #[test]
 fn an_update_after_an_emptied_disk_counts_as_newer() {
     let commands = [

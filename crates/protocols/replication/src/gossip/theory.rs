@@ -4,10 +4,11 @@ use faultline_sim::Span;
 
 use super::settings::{Mode, Settings};
 
-/// An epidemic in a cluster: each informed node meets another `rate` times a second, so the
-/// number of the informed grows by `rate * i * (n - i) / (n - 1)` (Bailey, "The mathematical
-/// theory of infectious diseases", 1975). Nodes that meet once a period, from a random moment
-/// on, meet as often as ones that meet at random.
+/// The logistic model of gossip. Each informed node contacts another `rate` times a second, so with
+/// `i` of `n` nodes informed, `i` grows by `rate * i * (n - i) / (n - 1)` per second (Bailey, "The
+/// mathematical theory of infectious diseases", 1975). The model has contacts at random times,
+/// whereas real nodes make them once a period from a random offset, but the average rate is the
+/// same.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Epidemic {
     nodes: f64,
@@ -21,7 +22,8 @@ impl Epidemic {
         Self::with_loss(settings, 0.0)
     }
 
-    /// A push needs one message to arrive, and a pull needs both the request and the reply.
+    /// The epidemic of a cluster that loses this percentage of messages. A push needs one message
+    /// to arrive, and a pull needs both the request and the reply.
     pub fn with_loss(settings: &Settings, loss_percent: f64) -> Self {
         let delivery_probability = 1.0 - loss_percent / 100.0;
         let deliveries = |mode| match mode {

@@ -129,7 +129,7 @@ impl Versions {
         }
     }
 
-    /// This holder's approximate share of the table's memory, in bytes.
+    /// The table's approximate size in bytes, divided among all the clones that share it.
     pub fn size_bytes(&self) -> usize {
         let table = size_of::<Table>() + size_of_val(&*self.0.versions);
         table / Rc::strong_count(&self.0)

@@ -56,7 +56,8 @@ impl Availability {
         let statuses = needs.map(|(client, needed)| QuorumStatus::of(world, client, needed));
         self.expected.record(world.now(), statuses);
 
-        // A request that fails although enough replicas are reachable shows that the next may too.
+        // If the latest request began under the current status and failed although enough replicas
+        // are reachable, the next may fail too, so record the quorum as unreliable.
         let expected = self.expected.current().iter().zip(latest);
         let observed = expected.map(|(&(status, since), request)| {
             let has_failed =

@@ -1,4 +1,5 @@
-//! The workshop guide's availability script.
+//! The terminal's `visualize_availability.py`, which imitates the script in the workshop, a
+//! tutorial written for real machines.
 
 use faultline_runtime::typed::{Guide, Script, Typed};
 

@@ -23,7 +23,8 @@ use exchanges::Exchange;
 const ACK: &str = "Ack";
 
 const AVAILABILITY: &str = "availability";
-/// The name by which a lesson hides the comparison of R + W with N, beneath Alice and Bob.
+/// The name of the diagram part that compares R + W with N in the two-client picture. A lesson can
+/// hide it.
 const RULE: &str = "rule";
 /// Names of the parts of Alice's and Bob's diagram that a lesson can hide. `ACKS` covers the acks
 /// and W, `QUORUMS` both quorums and R, and `VERSIONS` the versions beneath prices and the links'
@@ -71,15 +72,19 @@ struct Quorums {
     replicas: u32,
     write: Operations,
     read: Operations,
-    /// If Bob reads: how long a message takes from him to each replica, where that is fixed.
+    /// The latency from Bob to each replica, where that is fixed. `None` unless the scenario has
+    /// two clients, of which Alice writes and Bob reads.
     distances: Option<Vec<(NodeId, String)>>,
-    /// If Bob reads: the messages that decided the last requests.
+    /// The messages that decided the last write and the last read. Empty unless the scenario has
+    /// two clients.
     exchanges: Vec<Exchange>,
-    /// The replicas to which a read wrote a failed write back, whether or not it waited for them.
+    /// If the last write failed and a read then wrote its value back: the replicas that this
+    /// write-back reached, including any that the read did not wait for.
     written_back_to: Vec<NodeId>,
     /// The results of the last two reads, if no write has begun since the first.
     successive_reads: Option<[String; 2]>,
-    /// Each replica's version, if the cluster shows prices instead.
+    /// Each replica's version, in the scenario whose replicas are labelled with a price instead;
+    /// otherwise empty.
     versions: Vec<Label>,
     /// The replicas that have replied to the client's pending request, and that request's colour.
     replied: (Vec<NodeId>, Tone),
@@ -321,7 +326,8 @@ fn client(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
 fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
     let settings = run.config();
     let stored = &run.disk(id).held;
-    // The colour follows a write from replica to replica, even before it has succeeded.
+    // Colour a replica as new only if no other has a higher version. The colour then spreads with a
+    // write from replica to replica, even before the write has succeeded.
     let is_overtaken = settings
         .nodes()
         .any(|other| run.disk(other).held.version > stored.version);

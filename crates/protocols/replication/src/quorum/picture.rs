@@ -37,8 +37,8 @@ pub(super) fn view(run: &Scene<Quorum>) -> View {
 }
 
 /// The headline: how many reads failed or were stale or, if only writes have been unavailable, how
-/// many writes failed. With a roaming client it always counts reads, so that any two such runs can
-/// be compared.
+/// many writes failed. In the roaming scenario, stale and failed reads are always counted together,
+/// so that any two such runs can be compared.
 fn headline(run: &Scene<Quorum>) -> Block {
     let out_of = |part: u64, all: u64| format!("{} of {}", grouped(part), grouped(all));
     let share = |part: u64, all: u64| {

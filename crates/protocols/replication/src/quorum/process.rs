@@ -232,7 +232,7 @@ fn store(new: Versioned, out: &mut Outbox<'_, Node>) -> u32 {
 /// A client's volatile state.
 #[derive(Clone, Debug, Default)]
 pub struct Client {
-    /// False only for Bob.
+    /// False only for Bob, the client that just reads in the scenarios with two clients.
     pub is_writer: bool,
     /// The number of the latest request.
     requests: u32,
@@ -436,8 +436,8 @@ impl Client {
         self.close_if_complete(number, out);
     }
 
-    /// Recovers the counter of a client that lost its disk. A reply with a version above the
-    /// counter shows that the open writes may be too old for the replicas to keep, so they must
+    /// Recovers the version counter of a client that lost its disk. A reply with a version above
+    /// the counter shows that the open writes may be too old for the replicas to keep, so they must
     /// fail. This is a best effort: a write that reuses exactly the replicas' version goes
     /// unnoticed, and is acknowledged without being stored.
     fn recover_counter(&mut self, version: u32, out: &mut Outbox<'_, Node>) {

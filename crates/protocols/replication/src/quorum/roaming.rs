@@ -9,7 +9,7 @@ use faultline_sim::{NodeId, Span, Stream};
 use super::request::Kind;
 
 /// Writes follow a fixed schedule. A client that waited for each timeout would send fewer of them
-/// during an outage, which would flatter the store.
+/// during an outage, which would overstate the store's availability.
 pub(super) const WRITE_EVERY: Span = Span::from_millis(500);
 pub(super) const LINK_LATENCY: Span = Span::from_millis(2);
 /// The least and greatest delay of a write from one replica to the next. Even at the greatest, a

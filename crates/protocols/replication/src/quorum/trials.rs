@@ -1,7 +1,7 @@
 //! The scenario that measures availability under random, independent failures.
 //!
 //! Requests follow a fixed schedule. A client that waited for each timeout would send fewer of them
-//! during an outage, which would flatter the store.
+//! during an outage, which would overstate the store's availability.
 
 use faultline_runtime::{CommandError, OwnCommand, Scene};
 use faultline_sim::{Fault, Purpose, Span, Stream, Time};

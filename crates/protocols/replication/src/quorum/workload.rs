@@ -16,8 +16,9 @@ impl Client {
         }
     }
 
-    /// Begins the workload's next request. Writes and reads alternate, except that a roaming client
-    /// always writes here.
+    /// Begins the workload's next request. Writes and reads alternate. In the roaming scenario this
+    /// always begins a write, on a fixed schedule, and `continue_workload` begins the read once the
+    /// write has finished.
     pub(super) fn next(&mut self, out: &mut Outbox<'_, Node>) {
         let is_roaming = out.config().is_roaming();
         if is_roaming {

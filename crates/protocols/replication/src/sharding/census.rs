@@ -15,7 +15,7 @@ pub struct Census {
     disks: Vec<Vec<Block>>,
     /// Copies on all disks.
     pub copies: usize,
-    /// The copies that are on one of their key's replicas.
+    /// The copies that are on a node where the placement says that their key belongs.
     pub placed: usize,
     /// The placed copies whose node did not hold them before the change.
     pub moved: usize,

@@ -46,13 +46,16 @@ checkers![
     },
 ];
 
-/// Characters are swapped with their neighbour, and with their counterpart in the next 64-bit word.
+/// The `whole-key` checker swaps pairs of characters that are this far apart: neighbours, and those
+/// at the same position in consecutive 64-bit words.
 const SWAP_DISTANCES: [usize; 2] = [1, 8];
 /// A narrower hash is judged as if it had this many bits.
 const WIDTH_MIN_BITS: u32 = 24;
-/// How precisely 64 keys measure the average share of flipped bits, in percentage points.
+/// If the average share of flipped hash bits is within this many percentage points of 50%,
+/// `avalanche-grid` passes at once. This is the precision of a measurement on 64 sample keys.
 const AVERAGE_TOLERANCE_POINTS: f64 = 2.0;
-/// For a grade, a pair of bits is biased if its flip rate is further than this from chance.
+/// When grading, a pair of one key bit and one hash bit is biased if the hash bit's flip rate
+/// differs from a random function's by more than this.
 const BIAS_THRESHOLD: f64 = 0.125;
 /// The share of such pairs that sampling error explains.
 const BIASED_BY_CHANCE: f64 = 0.003;
@@ -207,11 +210,12 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Breach> {
     )))
 }
 
-/// Checks the avalanche grid. It uses fixed keys and thresholds, so that a change to the
-/// playground's statistics changes no grade.
+/// Checks how often each bit of a key flips each bit of the hash. It uses fixed keys and
+/// thresholds, so that a change to the playground's statistical tests changes no grade.
 fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Breach> {
     let keyspace = keyspace(lab)?;
-    // A wide hash can be weak on short keys, and still mix the run's own keys well.
+    // The grid below is measured on four-character keys. A wide hash can be weak on those and still
+    // mix the run's own keys well, so pass it if its average on the run's keys is good.
     if avalanche(lab, AVERAGE_TOLERANCE_POINTS).is_ok() {
         return Ok(());
     }

@@ -20,7 +20,7 @@ pub enum Origin {
 }
 
 impl Origin {
-    /// How long the stage follows such a lookup.
+    /// How long the stage shows such a lookup before an automatic one may replace it.
     fn followed_for(self) -> Span {
         match self {
             Self::Workload => Span::from_millis(500),

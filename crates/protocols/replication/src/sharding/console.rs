@@ -1,4 +1,5 @@
-//! The workshop guide's sharding scripts, and the terminal's answer to a lookup.
+//! The terminal's answer to a lookup, and its sharding scripts. Those imitate the scripts in the
+//! workshop guide, a tutorial written for real machines.
 
 use faultline_runtime::typed::{CommandLine, Guide, Script, Typed};
 use faultline_runtime::{CommandError, Lab};
@@ -67,8 +68,8 @@ fn describe_location(lab: &Lab, text: &str) -> String {
     let run = lab.scene::<Sharding>();
     let keys = run.config();
     let key = run.config().key(text);
-    // A program's tape records only the keys that the run has hashed, so no other key can be
-    // placed.
+    // Answer only if the run has looked up or located this key. A learner's program is replayed
+    // from its tape, which has hashes only for the keys that the run has used.
     let is_asked = user_lookup(run).is_some_and(|(asked, _)| asked.key == key);
     if !is_asked && run.system.located.as_ref() != Some(&key) {
         return "The client is not responding.".into();

@@ -19,7 +19,8 @@ pub(super) struct Narrator {
     changes: usize,
     lost: usize,
     unanswered: u64,
-    /// The followed lookup that awaits its answer, and the node that was asked.
+    /// The request number of the lookup that the stage shows, while it awaits its answer, and the
+    /// node that was asked.
     awaited: Option<(u32, Option<StoreId>)>,
 }
 

@@ -19,8 +19,8 @@ const DETERMINISM_SAMPLE_KEYS: usize = 8;
 /// The possible widths of a hash in bits. The first that holds every key's hash is used.
 const WIDTHS: [u32; 4] = [32, 64, 128, 256];
 
-/// The error for a hash that is too large. It names no key, so that every test that hits it reports
-/// the same text.
+/// The error for a hash of more than 256 bits. It names no key, so that every test that hits it
+/// reports the same text.
 pub const TOO_BIG: &str = "your number is too big: add & 0xFFFFFFFF to keep only its last 32 bits";
 
 /// Whether a value is an integer of more than 256 bits. The engine passes such a value as a

@@ -15,7 +15,8 @@ const MIN_DEVIATIONS: f64 = 3.0;
 
 /// A clause about the node that is furthest from its fair share, if any is far from it.
 pub fn imbalance(nodes: &Placement) -> Option<String> {
-    // A node holds at most one copy of a key, so its share does not follow its weight.
+    // With both replication and weights, there is no simple fair share: a node holds at most one
+    // copy of each key, so its load is not proportional to its weight.
     if nodes.replication > 1 && nodes.weights != EQUAL_WEIGHTS {
         return None;
     }

@@ -42,9 +42,11 @@ const VIRTUAL_NODES: &str = "virtual-nodes";
 const WEIGHTS: &str = "weights";
 /// The colours and counts on a [`Dial`] that show which node owns which keys.
 const OWNERS: &str = "owners";
-/// The client and the messages. Without them, the stage shows the [`rule`].
+/// The client and the messages. While they are hidden, the stage shows only the placement [`rule`]
+/// and the loads that it gives.
 const TRAFFIC: &str = "traffic";
-/// The picture of the [`rule`]. While it is hidden, a simple enough ring is drawn as a [`Dial`].
+/// The picture of the placement [`rule`]. While it is hidden, a simple enough ring is drawn as a
+/// [`Dial`].
 const RULE: &str = "rule";
 /// The ring and its details beside the traffic. While they are hidden, only the cluster is drawn.
 const OVERVIEW: &str = "overview";
@@ -65,11 +67,12 @@ const LINKED_NODES_MAX: u32 = 9;
 /// so the larger parts are shared.
 #[derive(Clone)]
 struct Shards {
-    /// The last change or, before any, the state of the cluster.
+    /// The heading: the last membership change or, before any, the state of the cluster.
     title: String,
-    /// The consequence for the keys.
+    /// The text beneath the heading: how keys are placed, and how far they have moved.
     note: String,
-    /// The part of the note that needs no ring beside it; empty before any change.
+    /// The sentence about how far the keys have moved, which is also shown alone when no ring is
+    /// drawn; usually empty before any change.
     progress: String,
     /// None under the strategies that have no ring.
     ring: Option<Rc<Ring>>,
@@ -188,7 +191,8 @@ fn progress(run: &Scene<Sharding>, held: &[KeySet]) -> String {
                 missing => format!("{} still to move.", count(missing)),
             }
         }
-        // A key that was deleted on sending may yet arrive.
+        // With fire-and-forget transfers, a key in flight may be on no disk. It is then counted as
+        // lost, but may yet arrive.
         (lost, ..) if run.in_flight().any(is_transfer) => {
             format!("{} sent but not received.", count(lost))
         }

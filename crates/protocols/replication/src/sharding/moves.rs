@@ -25,7 +25,8 @@ pub struct Change {
     pub before: Rc<Placement>,
     /// Each storage node's keys before the change; see [`holders`].
     pub held: Rc<[KeySet]>,
-    /// Computed once for all checkpoints, because it places every key again.
+    /// The shares of keys that other strategies would move in this change. Computed on first use
+    /// and shared by all checkpoints, because that places every key again.
     pub(super) alternatives: Rc<OnceCell<Vec<Alternative>>>,
 }
 
@@ -100,7 +101,9 @@ impl Sharding {
         moving * 2 > self.nodes().copy_count()
     }
 
-    /// A clause about an uneven load, if few moved keys would otherwise look like a success.
+    /// A clause that warns of a badly uneven load, such as "node A owns no keys". None if the last
+    /// change moves most keys, since the warning is only to stop a small move from looking like a
+    /// success.
     pub(super) fn imbalance(&self) -> Option<String> {
         super::imbalance::imbalance(self.nodes()).filter(|_| !self.moves_most())
     }
@@ -189,8 +192,9 @@ pub fn stores(world: &World<Node>) -> impl Iterator<Item = (StoreId, &Disk)> {
     ids.filter_map(|id| Some((StoreId::of(id)?, world.disk(id))))
 }
 
-/// The keys that each storage node is the holder of. A key's holders are its replicas that have it
-/// or, if none does, the first node that has it.
+/// The keys that count towards each storage node's load. During a move a key can be on extra disks,
+/// so it counts for those of its assigned replicas that have it or, if none does, for the first
+/// node that has it. These nodes are the key's *holders*.
 pub fn holders(world: &World<Node>, nodes: &Placement) -> Vec<KeySet> {
     let mut held = vec![KeySet::with_capacity(nodes.key_count()); STORES_MAX.into()];
     let mut assigned = held[0].clone();

@@ -1,7 +1,7 @@
 //! A user's keys, in place of key_0, key_1 and so on.
 //!
-//! A run is too small to hold 100,000 keys, so the command line installs them for its whole
-//! process, and refuses to save such a run.
+//! A stored run is too small to include 100,000 key names. So the command line keeps them in a
+//! global for its whole process, and refuses to save a run that uses them.
 
 use std::sync::OnceLock;
 

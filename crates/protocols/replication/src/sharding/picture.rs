@@ -33,7 +33,7 @@ struct ViewData<'a> {
     keys: &'a Keyspace,
     /// The current placement.
     nodes: &'a Placement,
-    /// The keys that each storage node is the holder of.
+    /// The keys that count towards each storage node's load; see `moves::holders`.
     held: Vec<KeySet>,
     /// The storage nodes shown: members, and nodes that still hold keys.
     shown_nodes: Vec<StoreId>,

@@ -142,7 +142,8 @@ pub struct Keyspace {
     width_bits: u32,
     /// The largest hash of any key. The drawn ring spans at least this far.
     largest: Hash,
-    /// The picture that takes the cluster's place, if any.
+    /// The picture of collisions or of the avalanche grid, if the `picture` setting asks for one
+    /// instead of the cluster.
     pub evidence: Option<Rc<View>>,
     /// Steps that a learner's hash takes for a key, on average; 0 without one.
     pub steps_per_key: f64,
@@ -212,7 +213,8 @@ impl Keyspace {
         })
     }
 
-    /// Whether the hash is a learner's, or was chosen by name.
+    /// Whether the run is about the choice of hash function: the hash is a learner's, or was chosen
+    /// by name instead of being the default.
     pub(super) fn compares_hashes(&self) -> bool {
         matches!(self.hasher, Hasher::Learner(_)) || self.settings.hash != HashBy::Program
     }

@@ -9,11 +9,11 @@ use super::hashing::Strategy;
 use super::placement::Edit;
 use super::{Sharding, own_keys, user_lookup};
 
-/// The width of the bar that the guide's program prints. That program rounds both parts of the bar
-/// down.
+/// The width in characters of the bar of moved and unmoved keys that the workshop's
+/// `visualize_rebalancing.py` prints. That script rounds both parts of the bar down.
 const BAR_CELLS: usize = 50;
 
-/// The output of the guide's program, with the figures of this run.
+/// The report that `visualize_rebalancing.py` prints, with the figures of this run.
 pub fn text(run: &Scene<Sharding>) -> String {
     let system = &run.system;
     let strategy = run.config().strategy;
@@ -71,7 +71,8 @@ pub fn text(run: &Scene<Sharding>) -> String {
          {verdict}\n",
         super::moved(run).percent(),
     );
-    // The guide's program moves keys in no time and loses none; a simulated cluster may.
+    // Add a line that the real script never prints. It moves keys instantly and loses none, whereas
+    // a simulated cluster may still be moving keys or have lost some.
     let _ = match (system.lost, system.misplaced) {
         (0, 0) => Ok(()),
         (0, remaining) => writeln!(

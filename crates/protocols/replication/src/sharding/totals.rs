@@ -164,7 +164,8 @@ fn alternatives(run: &Scene<Sharding>, change: &Change) -> Vec<Alternative> {
         _ if keys.strategy == Some(*strategy) => false,
         // Only a ring has weights.
         _ if matches!(change.edit, Edit::Weigh(_)) => false,
-        // A ring's points need new hashes, and viewing a run must not call its program.
+        // Comparing with a ring means hashing its virtual nodes' labels. With a learner's hash that
+        // would call their program, which viewing a run must not do.
         Strategy::Ring => !matches!(keys.hasher, Hasher::Learner(_)),
         _ => true,
     };

@@ -47,8 +47,8 @@ fn describe(run: &Scene<Canary>, id: NodeId) -> TopologyNode {
         _ if id == COORDINATOR => "Coordinator",
         _ if is_blocked => "Blocked",
         _ if staged.is_some() => "Prepared",
-        // The node has not heard of the latest proposal yet, so its last decision would be
-        // misleading.
+        // The node has not heard of the coordinator's latest proposal yet. "Committed" or "Aborted"
+        // would refer to an earlier one, but look like the outcome of the latest.
         _ if disk.newest < run.disk(COORDINATOR).newest => "Participant",
         Some((_, Status::Committed)) => "Committed",
         Some(_) => "Aborted",

@@ -30,7 +30,8 @@ pub(super) fn paint(rollout: &Rollout, area: Rect, pen: &mut Pen) {
         let (split, votes) = area.split_left(area.width * 0.52);
         (split, votes.split_left(gap).1, None)
     };
-    // Until the votes are revealed, draw the logs in the votes' area, which exists even on a phone.
+    // Until a lesson reveals the votes, draw the logs in the votes' area. Every layout has that
+    // area, whereas a small one has no area for the logs.
     let log = if pen.shows("votes") { log } else { Some(votes) };
     let sections: [(Option<Rect>, Section); 3] = [
         (Some(split), traffic),

@@ -1,4 +1,5 @@
-//! A compact table of the logs, for a mechanism that has the stage to itself.
+//! Draws a compact table of the logs inside the mechanism, for when the results picture, which
+//! normally shows them, is not visible.
 
 use std::ops::RangeInclusive;
 

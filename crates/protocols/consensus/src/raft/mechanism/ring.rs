@@ -128,7 +128,8 @@ impl Ring {
         };
         let fitted = |corner| {
             let (x, y) = (share(|at| at.x, corner), share(|at| at.y, corner));
-            // The upper nodes of an upright ring stand lower, to make room for labels above them.
+            // In the upright layout, used on a narrow canvas, some labels go above their nodes.
+            // Move the upper nodes down to make room for them.
             let drop = if is_upright {
                 y * (1.0 - y) * 0.45
             } else {
@@ -158,7 +159,7 @@ impl Tally {
     }
 }
 
-/// Drops "voted for" in every term that has a leader.
+/// Removes the "voted for" caption from servers whose term already has a leader, to save room.
 fn hide_settled_votes(cluster: &mut Topology) {
     let leaders = cluster.nodes.iter().filter(|node| node.lead);
     let terms: Vec<_> = leaders.map(|node| node.state.clone()).collect();

@@ -9,11 +9,12 @@ use faultline_view::picture::*;
 use crate::raft::Raft;
 use crate::raft::logs::{Cell, Logs, MAX_ENTRIES_SHOWN, Row};
 
-/// Up to this many rows with text fit on every screen.
+/// The most logs that fit on every screen when their entries show text.
 const ROWS_WITH_TEXT: usize = 6;
 /// Text up to this width, in ems, fits the narrowest entry.
 const NARROWEST_ENTRY_EMS: f32 = 2.9;
-/// The preferred width of an entry in the long table, in a drawing's units.
+/// The preferred width of an entry, in a drawing's units. The tables with the most columns are used
+/// only where their entries can be this wide.
 const PREFERRED_ENTRY_WIDTH: f32 = 150.0;
 
 /// The number of entries that fit on every screen.
@@ -38,7 +39,7 @@ pub(super) fn compact(run: &Scene<Raft>, has_text: bool) -> Block {
     table(run, &Logs::of(run), COLUMNS, Detail::Compact { has_text })
 }
 
-/// The longest table that fits.
+/// The table of logs, with as many of the latest entries as fit.
 pub(super) fn logs(run: &Scene<Raft>) -> Block {
     let logs = Logs::of(run);
     let table = |columns, detail| table(run, &logs, columns, detail);
@@ -135,8 +136,8 @@ fn caption(wording: &str) -> Block {
     text(wording).quiet().size(TextSize::Small)
 }
 
-/// A node's name and state. Without a heading the name needs the prefix "Node", which leaves no
-/// room for "leads".
+/// A row's label: the node's name, and whether it is down or leads. If the column has no "Node"
+/// heading, each name needs that word as a prefix, which leaves no room for "leads".
 fn name(run: &Scene<Raft>, row: &Row, has_heading: bool) -> Block {
     let prefix = if has_heading || row.is_down {
         ""

@@ -28,7 +28,8 @@ impl Server {
     }
 
     /// Whether this server has heard from a leader within the minimum election timeout. With lease
-    /// reads, a server that has just restarted must assume so, because a lease may rely on it.
+    /// reads, a server that has just restarted must assume so: it may have acknowledged a leader
+    /// just before it crashed, and that leader's lease relies on it not voting yet.
     fn has_recent_leader(&self, out: &Out) -> bool {
         let may_have_heard = out.config().lease_reads && out.life() > 0;
         (self.leader.is_some() || may_have_heard)

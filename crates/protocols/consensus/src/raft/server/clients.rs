@@ -82,7 +82,8 @@ impl Server {
         }
     }
 
-    /// Reports failure to a deposed leader's local users, who unlike clients do not retry.
+    /// When a leader steps down, reports a failure for each pending request that a user made
+    /// directly at this server. Unlike a client's requests, these are not retried.
     pub(super) fn abandon_local_requests(&mut self, out: &mut Out) {
         let Role::Leader(leader) = &self.role else {
             return;

@@ -1,9 +1,9 @@
 //! Time to elect against timeout randomness, as in section 9.3 and figure 16 of the Raft paper.
 //!
-//! As there, five nodes have a broadcast time of 15 ms and a timeout of at least 150 ms, and the
-//! leader crashes anywhere in its heartbeat interval of 75 ms. Unlike there, all logs are equally
-//! long, so every follower can win. The paper's median of 287 ms with 5 ms of randomness is not
-//! reproduced: here that takes over a second.
+//! As in the paper, five nodes have a broadcast time of 15 ms and a timeout of at least 150 ms, and
+//! the leader crashes anywhere in its heartbeat interval of 75 ms. Unlike in the paper, all logs
+//! are equally long, so every follower can win. The paper's median of 287 ms with 5 ms of
+//! randomness is not reproduced: here that takes over a second.
 
 use faultline_runtime::testing::{number, play, seek};
 

@@ -9,7 +9,8 @@ use crate::bully::picture::colour;
 use crate::bully::process::{Election, Message, Timer, id};
 use crate::bully::{Bully, Role};
 
-/// A ping is overdue once less than this share of its timeout is left.
+/// A ping is shown as overdue, with a countdown to its timeout, once less than this share of the
+/// timeout is left.
 const OVERDUE_FRACTION: f32 = 0.8;
 /// Among more nodes than this, only the links that are busy or cut are drawn.
 const FULL_MESH_MAX_NODES: u32 = 6;

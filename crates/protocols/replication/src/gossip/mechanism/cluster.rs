@@ -8,7 +8,8 @@ use super::{OVERWRITTEN_TONE, RING_MAX_NODES, SPREADING_TONE, UPDATE_TONE, node_
 use crate::gossip::Gossip;
 use crate::gossip::process::{Message, Timer};
 
-/// Up to this many nodes each shows its version vector and its timer, and every link is drawn.
+/// In a cluster of up to this many nodes, each node shows its version vector and its timer, and
+/// every link is drawn.
 pub(super) const DETAILED_MAX_NODES: u32 = 6;
 /// In a large cluster, playback slows down only until this many nodes have the update.
 const FOLLOWED_INFECTIONS: usize = 4;

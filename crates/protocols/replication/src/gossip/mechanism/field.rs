@@ -11,8 +11,8 @@ use super::{REPAIRED_TONE, RING_MAX_NODES, Spread, UPDATE_TONE};
 use crate::gossip::tree::Infection;
 use crate::halo;
 
-/// Up to this many nodes the whole tree stays visible. In a larger cluster an arrow fades within a
-/// round.
+/// In a cluster of up to this many nodes, every arrow from an informant to the node that it
+/// informed stays visible. In a larger one, an arrow fades within a round.
 const ARROWS_MAX: usize = 100;
 /// How many of the latest fading arrows are drawn for each unit of height.
 const FRESH_PER_UNIT: f32 = 1.4;
@@ -130,7 +130,8 @@ fn ring(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
     };
     let positions: Vec<Point> = (0..cluster.nodes.len()).map(position).collect();
     let mut layout = ClusterLayout::at(cluster, pen, area, &positions, radius);
-    // Only version vectors have room outside the ring.
+    // Labels face outwards only if they show version vectors, since only then is a margin left
+    // round the ring. Otherwise they face inwards.
     for spot in &mut layout.spots {
         spot.side = if (spot.center.y < inner.center().y - 1.0) == has_vectors {
             Side::Above

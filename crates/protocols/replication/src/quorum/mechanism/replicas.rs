@@ -52,7 +52,8 @@ impl Positions {
         }
     }
 
-    /// How far from a replica's middle the outer outline runs.
+    /// The distance from a replica's centre to the outer quorum outline, which is the write
+    /// quorum's.
     fn reach(&self) -> f32 {
         self.radius + 2.0 * self.pad
     }
@@ -74,8 +75,8 @@ impl Positions {
         self.centers.len() == 4
     }
 
-    /// Names a quorum of two of three replicas between them, to one side of the link that runs
-    /// through the middle.
+    /// If a quorum is two of three replicas, draws its label ("read" or "write") between them. The
+    /// label is shifted to one `side`, to clear the link that runs through the middle.
     fn tag(&self, operations: &Operations, side: f32, pen: &mut Pen) {
         let &[first, second] = &operations.survivors[..] else {
             return;

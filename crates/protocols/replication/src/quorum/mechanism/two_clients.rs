@@ -49,7 +49,8 @@ impl Positions {
         Rect::around(self.centers[id.index()], reach, reach)
     }
 
-    /// Whether a write-back reached the outer two of three replicas.
+    /// Whether a written-back quorum consists of the first and last of three replicas, so that its
+    /// outline must bend round the middle one.
     fn needs_arc(&self, operations: &Operations) -> bool {
         operations.is_written_back
             && self.centers.len() == 5
@@ -120,7 +121,8 @@ impl Positions {
         // The arc of the write quorum runs where this tag would go.
         if !self.needs_arc(write) {
             let shared = written.iter().find(|id| read_from.contains(id));
-            // A lone survivor is named below, and has no room for a second tag.
+            // If crashes have left only one member of the write quorum, it gets the tag "From the
+            // write quorum" further down, and has no room for a second tag.
             let is_lone_survivor = written.len() == 1 && write.members.len() > 1;
             tag(
                 shared.filter(|_| !is_lone_survivor),
@@ -250,7 +252,7 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
     }
 }
 
-/// Writes a client's price on the screen of its laptop.
+/// Shows the price that a client last wrote or read on the screen of its laptop icon.
 fn screen(operations: &Operations, laptop: Rect, pen: &mut Pen) {
     let (Some(price), Some((_, is_bad))) = (&operations.price, &operations.outcome) else {
         return;
@@ -276,7 +278,8 @@ fn write_back(quorums: &Quorums, layout: &ClusterLayout, pen: &mut Pen) -> Optio
     let routes = added.filter_map(|id| layout.route(quorums.replicas + 1, id.0));
     let mut label = None;
     for (index, (from, to)) in routes.rev().enumerate() {
-        // The replies converge on Bob, so only the lowest has room beneath it.
+        // The reply arrows converge on Bob, so only the lowest has room for a write-back arrow
+        // beneath it. The others get theirs above.
         let shift = if index == 0 { -unit } else { unit };
         let across = from.direction_to(to).perpendicular();
         let ends = [from, to].map(|end| end.along(across, shift));
@@ -305,7 +308,7 @@ fn paint_margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
         let style = pen.small(tone);
         let end = pen.text(&format!("{premise}:"), at, style).right();
         pen.text(conclusion, Point::new(end + unit * 0.4, at.y), style.bold());
-        // On a wide canvas the rule shares Bob's line, and needs no row of its own.
+        // On a wide canvas, this text shares a line with Bob's status and needs no row of its own.
         if area.width < unit * 44.0 {
             area = rest;
         }

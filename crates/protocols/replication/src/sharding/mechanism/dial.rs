@@ -11,11 +11,13 @@ use super::lookup::{DRAG_HINTS, FIELD_HEIGHT, FIELD_WIDTH, Lookup, key_dot, key_
 use super::ring::{Ring, glow, halo, origin};
 use super::{Hasher, OWNERS, Sharding, StoreId, Strategy, followed, tone};
 
-/// SHA-256 puts a fifth node so close to the first that they would cover each other.
+/// The most nodes that a dial shows. SHA-256 puts a fifth node so close to the first that they
+/// would cover each other.
 const NODES_MAX: usize = 4;
 /// Neighbours are drawn at least this many turns apart, to leave room for a key between them.
 const MIN_GAP_TURNS: f32 = 0.072;
-/// From this radius of its track, in units, a key has room for its owner beneath its name.
+/// The key is drawn on a circle inside the ring. If that circle's radius is at least this many
+/// units, the key's label has room to name its owner too.
 const OWNER_LABEL_MIN_RADIUS: f32 = 8.4;
 
 pub struct Dial {
@@ -144,7 +146,8 @@ impl Dial {
         turn + pushes.sum::<f32>()
     }
 
-    /// Pins the run's key to the ring and, once the client asks for it, walks to its owner.
+    /// Draws the run's key on the ring and, once the client asks for it, an arrow clockwise to its
+    /// owner.
     fn paint_key(&self, lookup: &Lookup, center: Point, radii: [f32; 2], pen: &mut Pen) {
         let Some((name, turn)) = &self.key else {
             return;
@@ -180,7 +183,9 @@ impl Dial {
         }
     }
 
-    /// Draws the yellow key, and a share of its walk along `track` to a node. Returns a label for it.
+    /// Draws the key as a yellow dot on the circle of radius `track`. `walk` gives the key's owner,
+    /// and the fraction of the clockwise arrow towards it to draw. Returns an empty label for the
+    /// key.
     fn pin(
         &self,
         turn: f32,

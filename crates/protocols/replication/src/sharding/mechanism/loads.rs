@@ -9,7 +9,8 @@ use faultline_view::{Tone, Topology};
 use super::ring::halo;
 use super::{Shards, StoreId, tone};
 
-/// A full bar is at least this multiple of a fair share, so that most rings get the same scale.
+/// A full-length bar stands for at least this multiple of a fair share, so that most rings are
+/// drawn to the same scale.
 const MIN_SCALE_IN_FAIR_SHARES: f32 = 2.2;
 /// The counts of an earlier run are left out if the bars would be shorter than this, in units.
 const MIN_BAR_WIDTH: f32 = 3.5;

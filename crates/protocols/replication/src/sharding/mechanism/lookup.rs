@@ -12,7 +12,7 @@ use super::super::placement::{Key, KeyId, Keyspace, Placement, StoreId};
 use super::ring::{marker, node_of, owner_after};
 use super::{Locator, Message, Sharding, followed, tone};
 
-/// The magnified ring is padded to this many stops with virtual nodes that play no part in the
+/// The close-up of the ring is padded to this many virtual nodes with ones that play no part in the
 /// lookup.
 const MIN_STOPS: usize = 4;
 
@@ -42,8 +42,9 @@ enum Route {
     /// The key's position in turns, and the stops of its walk, starting at the virtual node before
     /// the key.
     Ring(f64, Vec<Stop>),
-    /// The hash modulo a common multiple of both numbers of nodes, that multiple, and the members
-    /// before the last change.
+    /// The hash modulo a period, that period, and the members before the last change. The period is
+    /// a common multiple of the node counts before and after the change, so the remainder
+    /// determines both owners.
     Modulo(usize, usize, Vec<StoreId>),
     /// Each member's score.
     Rendezvous(Vec<f32>),
@@ -167,7 +168,8 @@ impl Lookup {
         self.outcome.map(|_| (self.progress, self.replicas[0]))
     }
 
-    /// The step from the key to its owner, in a long and a short wording that follow its name.
+    /// How the key gets to its owner, such as "walks clockwise to node B", in a long and a short
+    /// wording. Each is shown after the key's name.
     fn reason(&self) -> [String; 2] {
         let owner = self.replicas[0];
         let count = self.members.len();
@@ -310,7 +312,8 @@ impl Lookup {
         let unit = pen.unit;
         let pitch = body.width / stops.len() as f32;
         let lift = (body.height - unit * 3.9).clamp(unit * 1.4, unit * 2.2);
-        // A point of the bent band, at a fractional number of stops.
+        // A point on the curved band that shows this stretch of the ring. `position` counts stops
+        // from the left and may be fractional, and `above` is the height above the band.
         let at = |position: f32, above: f32| {
             let x = body.x + (position + 0.5) * pitch;
             let aside = (x - body.center().x) / body.width * 2.0;

@@ -174,8 +174,8 @@ impl Ring {
             lookup.paint_on_ring(center, inner, frame, pen);
         }
         self.paint_markers(center, (inner + outer) / 2.0, (outer - inner) * 0.7, pen);
-        // Keeps the cluster's labels off the ring. A small one has no other room for "Crashed",
-        // which may therefore cover it.
+        // Keep the cluster's labels off the ring. In a small ring, a label such as "Crashed" has
+        // nowhere else to go, so while a node is not up, labels may cover the ring if they must.
         let is_healthy = cluster
             .nodes
             .iter()
@@ -219,8 +219,8 @@ impl Ring {
         }
     }
 
-    /// Draws the arcs. One that changed owner is raised at once, and its base takes the new colour
-    /// as its keys arrive.
+    /// Draws the arcs. An arc that changed owner at once gets a raised outer edge in the new
+    /// owner's colour, and the arc itself takes that colour gradually as its keys arrive.
     pub fn paint_arcs(&self, center: Point, [inner, outer, rim]: [f32; 3], pen: &mut Pen) {
         let front = |arc: &Arc| match arc.keys {
             0 => arc.from + (arc.to - arc.from) * f32::from(self.is_settled),

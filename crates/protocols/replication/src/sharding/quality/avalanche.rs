@@ -12,21 +12,24 @@ use crate::sharding::hashing::Hash;
 
 /// The false-alarm rate for the test of how many flipped bits leave the hash unchanged.
 const UNCHANGED_FALSE_ALARM_RATE: f64 = FALSE_ALARM_RATE / 10.0;
-/// If flipping a bit of the key has no effect this many times, the hash is dropping that bit, as
-/// `key.lower()` does.
+/// If flipping the same bit of a key leaves the hash unchanged in this many samples, the hash is
+/// taken to ignore that bit, as `key.lower()` ignores the bit for case.
 const RECURRING_FLIPS: usize = 8;
-/// With a smaller share of biased pairs, naming the worst says more than naming a region.
+/// The verdict names a weak region of the grid only if at least this share of all pairs is biased.
+/// Below that, it is more useful to name the single worst pair.
 const REGION_MIN_BIASED_SHARE: f64 = 0.02;
 
 /// How often each bit of the hash flips with each bit of some keys.
 ///
-/// Each pair of bits has an exact binomial test, and the pairs share the false alarms equally, so
-/// one biased pair is enough to fail.
+/// The results form a grid, with a cell for each pair of one key bit and one hash bit. Each pair
+/// has an exact binomial test. The allowed false-alarm rate is divided equally among the pairs (the
+/// Bonferroni correction), so one biased pair is enough to fail.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Avalanche {
     pub(super) characters: Vec<Character>,
     pub(super) is_padded: bool,
-    /// For each bit of those characters, the flips of each bit of the hash, from the lowest.
+    /// For each bit of `characters`, how many times flipping it flipped each bit of the hash, from
+    /// the lowest.
     flips: Vec<Vec<u32>>,
     /// A random function's flip rate for each bit of the hash.
     ideal: Vec<f64>,
@@ -34,7 +37,8 @@ pub struct Avalanche {
     limits: BTreeMap<usize, Vec<[u32; 2]>>,
     biased_share: f64,
     pub(super) ignored: Option<Ignored>,
-    /// Whether many probes repeat another's hash, which no mixing at the end could repair.
+    /// Whether many of the tested texts have the same hash as another. Extra mixing at the end of
+    /// the function cannot repair that, so it needs a different hint.
     pub(super) has_collisions: bool,
     pub(super) range: Range,
 }
@@ -99,8 +103,8 @@ impl Avalanche {
                     >= RECURRING_FLIPS,
             })
         });
-        // A narrow hash often stays the same by chance, so for such a hash report ignored input
-        // only if several keys show it.
+        // A hash with few possible values often stays the same by chance when its key changes. So
+        // for such a hash, report ignored input only if several keys show it.
         let is_rule = |ignored: &Ignored| ignored.has_evidence_in_several_keys(&probes.scanned);
         let ignored = (Ignored::find(&probes.scanned, &hashes[next..]).or(ignored_flip))
             .filter(|ignored| is_rule(ignored) || range.narrow_limit().is_none());

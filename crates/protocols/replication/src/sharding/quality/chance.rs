@@ -1,9 +1,11 @@
 //! Statistical limits on the counts that a truly random hash function would give.
 
-/// With at most this many keys, every possible split is enumerated. There are under 40,000.
+/// With at most this many keys, the limit on the loads is computed exactly, by enumerating every
+/// way to split the keys among the nodes. There are under 40,000.
 const ENUMERATED_KEYS: u32 = 40;
-/// The false-alarm rate of the per-node limits, relative to that of the joint test of all nodes.
-/// They add little to the total rate, because the joint test raises most of the same alarms.
+/// Loads are tested twice: each node against its own limits, and all nodes jointly. This is the
+/// false-alarm rate of the per-node limits, relative to that of the joint test. They add little to
+/// the total rate, because the joint test raises most of the same alarms.
 const SINGLE_SHARE: f64 = 0.4;
 
 /// The loads that chance explains, on nodes of equal weight.

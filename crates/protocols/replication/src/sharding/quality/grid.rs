@@ -10,7 +10,8 @@ use super::Avalanche;
 use super::probes::CHARACTER_BITS;
 use super::verdict::percent;
 
-/// The grid's width and height as a block, from the roomiest to the lowest.
+/// The widths and heights at which the grid can be drawn in a picture, the tallest first. The first
+/// that fits is used.
 const SIZES: [(f32, f32); 3] = [(288.0, 252.0), (288.0, 168.0), (288.0, 84.0)];
 /// The least size of a square at which grid lines are drawn. They would hide the colours of smaller
 /// squares.

@@ -39,8 +39,9 @@ pub fn for_collisions(range: Range) -> &'static str {
         .map_or(KEEP_KEYS_APART, |_| USE_32_BITS)
 }
 
-/// The hint for a poorly mixed hash. The `usual` hint assumes 32 bits: it would disguise a narrow
-/// hash, and its mask would cut off the top of a wide one, so those get other hints.
+/// The hint for a poorly mixed hash. The `usual` hint assumes 32 bits. Following it would make a
+/// hash with few possible values merely look wider, and its mask would cut off the top of a wider
+/// hash, so those get other hints.
 pub fn for_mixing(range: Range, usual: &'static str) -> &'static str {
     if range.narrow_limit().is_some() {
         USE_32_BITS

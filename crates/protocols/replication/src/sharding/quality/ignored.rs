@@ -1,4 +1,5 @@
-//! The parts of a key that have no effect on its hash.
+//! Finds the parts of a key that have no effect on its hash. The evidence is the *scan* in
+//! `probes.rs`, which changes each character of some keys in turn.
 
 use std::collections::BTreeSet;
 
@@ -15,12 +16,13 @@ pub(super) enum Ignored {
     AllButLast(usize),
     NonAscii,
     Positions(Vec<usize>),
-    /// A character of one key, where no rule fits all keys.
+    /// One ignored character of one key, reported when no general rule fits all keys.
     Example {
         key: String,
         position: usize,
     },
-    /// A flip of one bit, in a character that otherwise counts.
+    /// Flipping one bit of a character left the hash unchanged, although the character as a whole
+    /// is not ignored.
     Flip {
         position: usize,
         from: char,

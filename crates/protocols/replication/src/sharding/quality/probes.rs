@@ -1,7 +1,9 @@
 //! The texts that the avalanche test hashes.
 //!
-//! The grid needs many samples for each bit, so it uses keys of one length, and only some of the
-//! characters of very long ones. A cheaper scan changes every character in keys of many lengths.
+//! They serve two measurements. The *grid* records how often each bit of a key flips each bit of
+//! the hash. It needs many samples for each bit, so it uses keys of one length, and only some of
+//! the characters of very long ones. The cheaper *scan* looks for characters that the hash ignores,
+//! by changing every character in keys of many lengths.
 
 use std::collections::BTreeSet;
 use std::iter;
@@ -24,7 +26,8 @@ const SAMPLES_MIN: usize = 64;
 /// a second for a million.
 const GRID_BUDGET: usize = 1_700_000;
 const SCAN_BUDGET: usize = 300_000;
-/// A call of a program costs about as much as this many bytes.
+/// The overhead of one call to a learner's hash function, as the number of bytes that take as long
+/// to hash.
 const CALL_COST: usize = 16;
 /// How many keys to scan besides one of each length, so that a finding has evidence from several
 /// keys.
@@ -125,7 +128,8 @@ pub(super) struct Flip {
     pub mask: u32,
 }
 
-/// The flips that follow a sample among the texts.
+/// The bit flips that are applied to one sample key, in the order in which the flipped copies
+/// follow it in `Probes::texts`.
 pub(super) fn flips_of(characters: &[Character], sample: usize) -> impl Iterator<Item = Flip> {
     let numbered = characters.iter().enumerate();
     let sampled = numbered.filter(move |(_, character)| sample < character.samples);
@@ -138,9 +142,10 @@ pub(super) fn flips_of(characters: &[Character], sample: usize) -> impl Iterator
     })
 }
 
-/// The XOR masks that the scan applies to each character. Together they cover the grid's bits and,
-/// for a wide character, one bit above the lowest byte. A very long key gets a single mask per
-/// character, which stays within one byte so that it cannot cancel itself out.
+/// The XOR masks that the scan applies to each character. Together they cover the bits that the
+/// grid flips and, for a character above U+00FF, one bit above the lowest byte. A very long key
+/// gets a single mask per character. That mask stays within one byte, so that changes to two bytes
+/// cannot cancel out in the hash.
 pub(super) fn scan_masks(key: &[char]) -> impl Iterator<Item = &'static [u32]> {
     let is_thorough = bytes_of(key) <= THOROUGH_BYTES_MAX;
     key.iter().map(move |character| -> &'static [u32] {

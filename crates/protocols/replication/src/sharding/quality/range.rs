@@ -1,4 +1,4 @@
-//! The numbers that a hash function returns, as far as its results show.
+//! The range of a hash function's output, as estimated from the hashes that it has returned.
 
 use faultline_runtime::text::shortened;
 
@@ -7,7 +7,8 @@ use crate::sharding::hashing::Hash;
 /// A hash with fewer bits than this is too narrow, and is compared with a random 32-bit function.
 const BITS_MIN: u32 = 24;
 const ORDINARY_BITS: u32 = 32;
-/// A hash that comes this close to a power of two is taken to reach it.
+/// If the largest hash is at least this fraction of the next power of two, the range is taken to
+/// extend to that power.
 const NEARLY_FULL: f64 = 0.95;
 const HEX_DIGITS_MAX: usize = 16;
 
@@ -71,7 +72,8 @@ impl Range {
         (self.bits() < BITS_MIN).then_some(self.largest.0[3])
     }
 
-    /// The range of the random function with which the hash is compared.
+    /// The range of the ideal random function with which the hash is compared: this range, or 32
+    /// bits if this one is too narrow.
     pub(super) fn standard(self) -> Self {
         self.narrow_limit()
             .map_or(self, |_| Self::of_bits(ORDINARY_BITS))

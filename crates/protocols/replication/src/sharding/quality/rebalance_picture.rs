@@ -11,7 +11,8 @@ use super::{Rebalance, Spread};
 use crate::sharding::picture::tone;
 use crate::sharding::placement::StoreId;
 
-/// A full bar is at least this multiple of a fair share, so that most hashes get the same scale.
+/// A full-length bar stands for at least this multiple of a fair share, so that most hashes are
+/// drawn to the same scale.
 const MIN_SCALE_IN_FAIR_SHARES: f64 = 2.2;
 const CHANCE_BAND_PAINT: Paint = Paint::new(Tone::Muted, 0.22);
 const FAIR_SHARE_STROKE: Stroke = Stroke::new(Tone::Ink, 1.2).dashed(Dash::Dashed);
@@ -116,7 +117,8 @@ fn paint_loads(title: &str, spread: &Spread, area: Rect, pen: &mut Pen) {
     }
 }
 
-/// The lower limit of chance, the fair share and the upper limit, as fractions of a full bar.
+/// The lowest load that chance explains, the fair share, and the highest load that chance explains,
+/// as fractions of a full bar.
 fn marks(spread: &Spread) -> [f32; 3] {
     let [min, max] = spread.by_chance.map(|load| load as f32);
     [min, spread.fair as f32, max].map(|load| (load / full_load(spread)).min(1.0))

@@ -165,7 +165,8 @@ impl Rebalance {
         avalanche: Option<&Avalanche>,
     ) -> Verdict {
         if self.is_good() {
-            // The labels are often longer than the keys, so they can expose a hash that stops early.
+            // Virtual nodes' labels, such as "Node A-10", are often longer than the keys. So many
+            // equal hashes among them can expose a hash that reads only the start of its input.
             let (distinct, points) = self.distinct_points();
             let warning = format!(
                 "But it gives the {} virtual nodes' labels only {}, so try longer keys.",

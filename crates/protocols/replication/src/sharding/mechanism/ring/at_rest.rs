@@ -1,4 +1,5 @@
-//! A ring outside any run, on which every key is with its owner.
+//! Builds a ring drawing without a simulation, with every key already on its owner, for the picture
+//! of a hash function's quality.
 
 use super::{Arc, DOTS_MAX, Dot, Hash, Ring, STORES_MAX, StoreId};
 use crate::sharding::hashing::Placer;

@@ -173,8 +173,9 @@ enum Msg {
     Load(usize),
     /// Show a program that the reader wrote before.
     Design(String),
-    /// A program from a backup was put in the editor automatically. The status bar then says if the
-    /// stage is running a different program.
+    /// A program from a backup was put in the editor automatically, so the learner may wrongly
+    /// assume that the stage runs it. If the stage is running a different program, the status bar
+    /// says so.
     Resumed,
     /// Restore a version from the history.
     Restore(String),

@@ -240,9 +240,10 @@ impl HashRunner<'_> {
         Ok(())
     }
 
-    /// Advice for a hash function that runs but gives poor hashes. It corrects each suspected slip
-    /// (coding mistake) in turn, and reports the first whose correction more than halves the
-    /// collisions, or lifts hashes that were all below `NARROW_HASH_LIMIT`.
+    /// Advice for a hash function that runs but gives poor hashes. It corrects up to `TRIALS_MAX`
+    /// likely slips (coding mistakes) in turn, and reports the first whose correction more than
+    /// halves the collisions. A certain slip is also reported if its correction lifts hashes that
+    /// were all below `NARROW_HASH_LIMIT`, and adds no collisions.
     fn advice(&self, source: Source<'_>, keys: &[String], hashes: &[Words]) -> Option<String> {
         let count = keys.len().min(TRIAL_KEYS);
         let keys = &keys[..count];

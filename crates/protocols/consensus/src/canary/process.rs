@@ -14,8 +14,9 @@ use super::log::{Disk, Routing, Why};
 /// Node A, which proposes and decides. The others are participants.
 pub const COORDINATOR: NodeId = NodeId(0);
 pub const NODES: u32 = 3;
-/// A node's p95 latency (in milliseconds) and error rate (in percent) drift at random before each
-/// vote. These are the largest change in one drift, and the lowest values that a drift can reach.
+/// A participant's p95 latency (in milliseconds) and error rate (in percent) drift at random before
+/// it votes. These are the largest change in one drift, and the lowest values that a drift can
+/// reach.
 const MAX_DRIFT: Health = health(5.0, 1.0);
 const BEST_HEALTH: Health = health(60.0, 1.0);
 /// A degraded node's latency and error rate, as a multiple of their limits.
@@ -276,7 +277,7 @@ impl Node {
         }
     }
 
-    /// Changes the node's health by a small random amount. This happens before each vote.
+    /// Changes the node's health by a small random amount. A participant does so before it votes.
     pub fn drift(&mut self, out: &mut Outbox<'_, Self>) {
         let mut drifted = |value: f64, by: f64, best: f64| {
             let change = (out.random().unit() * 2.0 - 1.0) * by;

@@ -116,8 +116,8 @@ impl Judge {
     }
 
     /// Records the result of `read_quorum`. Returns false if the read failed rather than returned a
-    /// result, which is when it found nothing for a written key while no quorum was up.
-    /// `loses_disk` is whether crashed replicas lose their disks.
+    /// result, which is when it found nothing for a written key and no quorum was up and reachable
+    /// throughout the call. `loses_disk` is whether crashed replicas lose their disks.
     pub fn read(
         &mut self,
         call: &Call,

@@ -173,8 +173,8 @@ pub enum Order {
     Route(Vec<Route>, Vec<Shard>),
     /// Adds workers to a balancer.
     Attach(Vec<NodeId>),
-    /// Starts health checks and save timeouts, once the user's first fault has set
-    /// [`Disk::expects_faults`].
+    /// Starts health checks and save timeouts, once the user's first fault that can stall a node
+    /// has set [`Disk::expects_faults`].
     Watch,
     /// Discards the machine's work in progress.
     Reset,

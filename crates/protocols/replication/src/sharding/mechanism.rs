@@ -69,7 +69,8 @@ const LINKED_NODES_MAX: u32 = 9;
 struct Shards {
     /// The heading: the last membership change or, before any, the state of the cluster.
     title: String,
-    /// The text beneath the heading: how keys are placed, and how far they have moved.
+    /// The text beneath the heading: how keys are placed and how far they have moved, or instead a
+    /// warning if many keys hash to almost the same spot on the ring.
     note: String,
     /// The sentence about how far the keys have moved, which is also shown alone when no ring is
     /// drawn; usually empty before any change.

@@ -25,8 +25,8 @@ pub const RULES: &[Rule] = &[
 /// These come after the general rules, which diagnose a string in a sum more precisely.
 pub const FALLBACKS: &[Rule] = &[Rule::Function(needs_bytes)];
 
-/// The table size to suggest for a hash function that reduces its result modulo one. It is large
-/// enough to keep all 32 bits.
+/// The table size to suggest for a hash function that reduces its result modulo a table size. It is
+/// large enough to keep all 32 bits.
 const FULL_RANGE: &str = "2**32";
 const BYTES_NAMES: &str = "b buf buffer byte data octet";
 const LENGTH_NAMES: &str = "key_len keylen len length";

@@ -13,8 +13,8 @@ use super::patch::{all_types, wrap_method};
 use crate::{meter, realm};
 
 thread_local! {
-    /// Whether a call of our `hash()` is in progress, in which case any `__hash__` that runs was
-    /// called by it and not by a dict.
+    /// Whether a call of our `hash()` is in progress, in which case any `__hash__` that runs is
+    /// taken to have been called by it and not by a dict.
     static IS_HASHING: Cell<bool> = const { Cell::new(false) };
 }
 

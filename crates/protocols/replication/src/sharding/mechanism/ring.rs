@@ -219,8 +219,8 @@ impl Ring {
         }
     }
 
-    /// Draws the arcs. An arc that changed owner at once gets a raised outer edge in the new
-    /// owner's colour, and the arc itself takes that colour gradually as its keys arrive.
+    /// Draws the arcs. When an arc changes owner, it immediately gets a raised outer edge in the
+    /// new owner's colour, and the arc itself takes that colour gradually as its keys arrive.
     pub fn paint_arcs(&self, center: Point, [inner, outer, rim]: [f32; 3], pen: &mut Pen) {
         let front = |arc: &Arc| match arc.keys {
             0 => arc.from + (arc.to - arc.from) * f32::from(self.is_settled),

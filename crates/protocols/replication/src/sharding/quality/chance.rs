@@ -1,7 +1,7 @@
 //! Statistical limits on the counts that a truly random hash function would give.
 
-/// With at most this many keys, the limit on the loads is computed exactly, by enumerating every
-/// way to split the keys among the nodes. There are under 40,000.
+/// With at most this many keys, the limit for the joint test of all nodes' loads is computed
+/// exactly, by enumerating every way to split the keys among the nodes. There are under 40,000.
 const ENUMERATED_KEYS: u32 = 40;
 /// Loads are tested twice: each node against its own limits, and all nodes jointly. This is the
 /// false-alarm rate of the per-node limits, relative to that of the joint test. They add little to

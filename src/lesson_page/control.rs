@@ -68,7 +68,8 @@ pub fn slider(
     }
 }
 
-/// A text field between − and +, which lead to the `neighbours`, as the down and up arrows do.
+/// A text field between − and + buttons. `neighbours` holds the next lower and next higher value,
+/// which the buttons and the Down and Up keys select.
 pub fn stepper(
     field: El,
     label: &str,

@@ -95,7 +95,7 @@ impl StageWatch {
         self.targets.sync(workspace);
     }
 
-    /// Keeps a stroke across the links from partitioning the network.
+    /// Disables the gesture that partitions the network by dragging a line across its links.
     pub fn forbid_cuts(&self) {
         self.targets.forbid_cuts();
     }

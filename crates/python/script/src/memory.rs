@@ -94,9 +94,9 @@ fn count(bytes: isize) {
     });
 }
 
-// SAFETY: every call goes to the underlying allocator unchanged; counting takes no memory, because
-// the counters are constants to begin with and need no dropping. The backstop's handler never returns or
-// unwinds.
+// SAFETY: every call goes to the underlying allocator unchanged. Counting never allocates, because
+// the thread-local counters have `const` initialisers and no destructors. The backstop's handler
+// never returns or unwinds.
 #[expect(unsafe_code, reason = "an allocator is unsafe to write")]
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {

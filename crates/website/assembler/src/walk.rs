@@ -15,9 +15,9 @@ pub struct Wanted {
     pub must_run: bool,
 }
 
-/// The runs that need tapes: the opening, every step's moment and what its button leads to. Where
-/// the learner writes a program, both the editor's program and any solution are included. A
-/// protocol's playground adds its scenarios.
+/// The runs that need tapes: the lesson's opening run and, for each step, the run at its start and
+/// the run after its button is pressed. Where the learner writes a program, both the editor's
+/// program and any solution are included. A protocol's playground adds its scenarios.
 ///
 /// # Errors
 /// A step cannot be taken.

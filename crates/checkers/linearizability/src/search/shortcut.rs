@@ -61,7 +61,7 @@ impl Branch {
     }
 }
 
-/// The first `until` events of a key, divided into intervales as far as the search has reached.
+/// The first `until` events of a key, divided into intervals as far as the search has reached.
 struct Intervals<'a> {
     key: &'a Key<'a>,
     until: usize,

@@ -57,8 +57,9 @@ impl Progress {
     /// Processes a log line of the running simulation, whose index is `attempt`.
     pub fn on_line(&mut self, world: &World<Node>, node: NodeId, line: Line, attempt: usize) {
         let now = world.now();
-        // Only the first simulation's queues are measured. Once there are several simulations, the
-        // results chart their rates instead.
+        // A run can hold several attempts: load tests, each started by a `simulate` command. Queues
+        // are measured only in the first, because with several the results chart their request
+        // rates instead.
         if attempt == 0 {
             self.measure(world);
         }

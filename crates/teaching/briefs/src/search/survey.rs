@@ -78,7 +78,8 @@ impl<'a> Survey<'a> {
         }
     }
 
-    /// A time for a fault by which every database has something to lose.
+    /// A time by which every database that gets writes has stored one, so that a fault then can
+    /// lose data. It is at least `early`, rounded up to a whole second, and at most `end`.
     pub fn all_written(&self) -> Time {
         let times = self.writes.iter().filter_map(|(_, write)| *write);
         let latest = times.fold(self.early, Time::max);

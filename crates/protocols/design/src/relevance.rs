@@ -35,7 +35,8 @@ impl Design {
             })
             .partition(|setting| setting.is_main);
         main.sort_by_key(|setting| setting.spec.name != "optional");
-        // The details of a main setting come straight after the main settings.
+        // Of the remaining settings, list first those that a main setting switches on, such as a
+        // breaker's threshold.
         rest.sort_by_key(|setting| !self.is_main(item, switch_of(setting.spec.name)));
         main.extend(rest);
         main

@@ -1,7 +1,8 @@
 //! The settings of each kind of part, and of a connection.
 //!
 //! Each struct is read with, for example, `Service::read(&part.settings)`. A field's comment is its
-//! help in the inspector and on the command line. Settings are causes, never results.
+//! help in the inspector and on the command line. A setting is an input, such as a cache's
+//! capacity, and never something that the run measures, such as its hit rate.
 //! Files and links leave defaults out, so changing a released default needs a new format.
 //! New settings go at the end of their struct, because position decides which format a file needs.
 

@@ -39,7 +39,7 @@ use commands::scripted;
 use process::{Ask, End, Line, Message, Node, Outage, SERVER, SHOWN, Settings};
 use server::Server;
 
-/// The registry's entry.
+/// This system's entry in the list of all systems.
 pub static INFO: SystemInfo = SystemInfo {
     name: "breaker",
     title: "Circuit breaker",
@@ -125,7 +125,8 @@ pub struct Breaker {
     /// Times that a breaker opened, and requests that one rejected, while the server was up.
     opened_while_up: u64,
     rejected_while_up: u64,
-    /// The history of how many breakers have tripped, stored as the states of a single node.
+    /// How many breakers were tripped over time. `States` keeps a history for each node, so this
+    /// one is stored under node 0.
     tripped: States<Tripped>,
     last_end: Option<End>,
     journal: Journal,
@@ -451,7 +452,8 @@ impl System for Breaker {
         }
     }
 
-    /// The clients' logs, and the rows of the workshop's visualiser at the end.
+    /// The text output: the clients' logs, then a status row for the server and for each of the
+    /// first clients, in the format of the workshop guide's visualiser script.
     fn text(run: &Scene<Self>) -> String {
         let mut out = run.log_text(|node| run.name(node));
         let _ = writeln!(out, "\n{}", console::server_row(run));

@@ -37,7 +37,7 @@ use limiter::{Algorithm, Gate};
 use process::{CLIENTS, Key, Line, Message, Node, Response, SERVER, Settings};
 use server::{ALLOW, Server};
 
-/// The registry's entry.
+/// This system's entry in the list of all systems.
 pub static INFO: SystemInfo = SystemInfo {
     name: "rate-limit",
     title: "Rate limiting",
@@ -78,8 +78,9 @@ pub struct RateLimit {
     histories: Vec<History>,
     latencies: Latencies,
     journal: Journal,
-    /// The earliest time that the trace of responses shows. Traffic before it may have been so fast
-    /// that the histories no longer hold it.
+    /// The earliest time that the diagram's timeline of responses may show. The histories hold a
+    /// fixed number of requests, so when a command slows a client down, the longer axis could
+    /// otherwise reach back to requests that they have dropped.
     traced_from: Time,
 }
 
@@ -301,8 +302,8 @@ impl System for RateLimit {
         monitor.always(
             "no_double_burst",
             "No sudden burst is much larger than the capacity",
-            // Crashes and clock faults are not listed, because the server keeps its counts in
-            // memory and times them by its own clock.
+            // The faults that the property should survive. Crashes and clock faults are not among
+            // them, because the server keeps its counts in memory and times them by its own clock.
             &[
                 FaultKind::Pause,
                 FaultKind::Latency,

@@ -35,7 +35,7 @@ use console::port;
 use process::{Command, HttpStatus, Line, Message, Node, REGISTRY, Settings, name};
 use silence::Silence;
 
-/// The catalogue's entry.
+/// This system's entry in the list of all systems.
 pub static INFO: SystemInfo = SystemInfo {
     name: "registry",
     title: "Service discovery",
@@ -102,7 +102,7 @@ const PLAYGROUND: Playground = Playground {
     ..Playground::PLAIN
 };
 
-/// When the scenario's node is paused, and when it resumes.
+/// When the scripted fault pauses the last node, and when it resumes it.
 const PAUSE_INTERVAL: (Time, Time) = (Time::from_secs(22), Time::from_secs(32));
 /// The visualiser's text for an empty registry.
 const EMPTY_TEXT: &str = "No active nodes registered.";
@@ -193,7 +193,8 @@ impl Registry {
     fn update_risk(&mut self, world: &World<Node>) {
         let nodes = match world.config().unknown_heartbeat {
             _ if !world.is_up(REGISTRY) => 0,
-            // The formula's cycle includes the time to register again, so unlisted nodes count too.
+            // An unlisted node will register again. The predicted rate of expiries allows for the
+            // time that this takes, so count every running node, listed or not.
             HttpStatus::NotFound => self.count(|state| state.runs),
             HttpStatus::Ok => self.count(|state| state.runs && state.listed),
         };

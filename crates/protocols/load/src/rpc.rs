@@ -26,7 +26,7 @@ use crate::recorders::Count;
 use outcomes::Outcomes;
 use process::{Command, Dedup, Line, Message, Node, RequestId, SERVER, Semantics, Settings};
 
-/// The registry's entry.
+/// This system's entry in the list of all systems.
 pub static INFO: SystemInfo = SystemInfo {
     name: "rpc",
     title: "Remote calls on a lossy network",
@@ -245,7 +245,8 @@ impl System for Rpc {
             }
         }
         let totals = &self.requests.totals;
-        // A request that is still awaited and has not run counts towards no outcome.
+        // A request that has not run and whose client is still waiting is in none of these three
+        // totals.
         let totals = [totals.once, totals.repeated, totals.lost];
         for (outcome, total) in self.outcomes.iter_mut().zip(totals) {
             outcome.record(world.now(), total);

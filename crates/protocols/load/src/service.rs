@@ -63,7 +63,7 @@ use program::PICK;
 use server::Server;
 use settings::{Pace, Phase, Settings};
 
-/// The registry's entry.
+/// This system's entry in the list of all systems.
 pub static INFO: SystemInfo = SystemInfo {
     name: "service",
     title: "Nodes, RPC and load balancing",
@@ -366,7 +366,8 @@ impl System for Service {
 
         /// The mean latency that queueing theory predicts; 0 if no formula applies.
         "latency_expected_ms" ["ms"] = theory::latency(run.config())
-            // The mean that it is compared with covers the whole run.
+            // Predict nothing if the rate differs from its starting value, because the prediction
+            // is compared with the mean of the whole run.
             .filter(|_| run.config().rate == run.system.settings.rate)
             .map_or(Span::ZERO, |(_, latency)| latency);
 
@@ -591,7 +592,8 @@ impl System for Service {
         monitor.always(
             "puts_are_found",
             "A read finds every key that has been stored",
-            // Crashes are not listed, because the keys are kept only in memory.
+            // The faults that the property should survive. Crashes are not among them, because the
+            // keys are kept only in memory.
             &[
                 FaultKind::Partition,
                 FaultKind::Pause,

@@ -40,7 +40,7 @@ use process::{
     APP, CLIENTS, Command, DATABASE, Key, Line, Message, Node, Protection, Settings, Traffic,
 };
 
-/// The registry's entry.
+/// This system's entry in the list of all systems.
 pub static INFO: SystemInfo = SystemInfo {
     name: "stampede",
     title: "Cache stampede",
@@ -331,7 +331,7 @@ impl System for Stampede {
         let now = world.now();
         let (running, waiting) = at_database(world);
         events::observe(self, world);
-        // A crashed node keeps its last state until it restarts.
+        // A crashed node keeps its last state until it restarts, so count 0 for it instead.
         let unless_down = |node, count| match world.status(node) {
             Some(Status::Down) => 0,
             _ => count,
@@ -367,7 +367,8 @@ impl System for Stampede {
             },
             |run| {
                 let has_answers = run.counter("answered") > 0;
-                // Under steady traffic some request is nearly always in flight.
+                // Under steady traffic some request is nearly always in flight, so report that as
+                // ongoing rather than pending.
                 let is_steady = has_answers && run.config().asks == Traffic::Again;
                 match nodes(run).0.calls.iter().next() {
                     _ if run.is_down(CLIENTS) => LivenessState::Idle,

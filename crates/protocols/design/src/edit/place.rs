@@ -18,7 +18,8 @@ impl Design {
         let tiers = self.tiers();
         let rank = |&part: &usize| {
             let part_kind = self.parts[part].kind;
-            // A consumer sees no reads, and its work is already paced.
+            // Rank a queue's consumer after other services, because it gets no reads and the queue
+            // already paces its work.
             let is_consumer = self.caller(part, Kind::Queue).is_some();
             let depth = tiers[part];
             let height = self.parts.len() - tiers[part];

@@ -15,7 +15,8 @@ impl Design {
             _ => self.behind(part),
         };
         design.bypass(part, onward);
-        // These settings are about a connection's far end, so they come from the last hop.
+        // `pass_key` and `spread` concern the callee. The callers now reach that callee directly,
+        // so they take these settings from the removed part's own connection to it.
         if let Some(last) = self.next(part) {
             let (from, to) = self.ends(last);
             let names = [
@@ -54,7 +55,8 @@ impl Design {
         {
             let from = self.connections[index].from;
             let caller = self.parts[from].kind;
-            // A balancer's other services take over, and no part needs two connections to another.
+            // Drop the connection instead of redirecting it if the caller is a balancer with other
+            // services to use, or is already connected to `onward`.
             let has_others = caller == Kind::Balancer && self.branches(from);
             let fits = |&to: &usize| {
                 caller.may_lead_to(self.parts[to].kind) && self.connection(from, to).is_none()

@@ -28,7 +28,8 @@ impl Design {
         basic.iter().any(|spec| spec.name == setting)
     }
 
-    /// How many of an item's settings the first format has.
+    /// How many of an item's settings the first format has. They come first in the item's list of
+    /// settings, because newer ones are added at the end.
     pub(crate) fn basic_setting_count(&self, item: Item) -> usize {
         match item {
             Item::Site => 0,

@@ -35,7 +35,8 @@ impl Design {
             .map(|index| self.link(index))
             .collect();
         let is_single = |link: &Link| link.fan_out == 1 && link.hedge_after == Span::ZERO;
-        // Only retries multiply along a chain, and the limit on each connection covers those.
+        // In a chain without fan-out or hedging, only retries multiply the calls. `check_traffic`
+        // has already limited those on each connection, so there is nothing more to check.
         if self.is_chain() && links.iter().all(is_single) {
             return Ok(());
         }

@@ -21,7 +21,8 @@ use crate::charts::{failure_tone, heaps, if_tall, over_long_time};
 /// The chart omits the capacity if it is more than this many times the load, since showing it would
 /// flatten the other lines.
 const CAPACITY_TO_LOAD_MAX: f64 = 4.0;
-/// The share of the time between two requests that the mark of one takes.
+/// The width of a request's mark in the chart, as a share of the pause between requests (or of one
+/// second, if the pause is longer).
 const MARK_WIDTH: f64 = 0.5;
 /// A half-open state shorter than this share of the run cannot be seen, so the legend omits it.
 const VISIBLE_SHARE: f64 = 0.005;

@@ -36,8 +36,9 @@ checkers![
 
 /// Requests that arrive within this time of each other count as one burst.
 const BURST_WINDOW: Span = Span::from_millis(5);
-/// The most bursts per run in which one extra request may pass. A bucket that earns whole tokens
-/// can earn one in the middle of a burst and correctly admit one more request, but that is rare.
+/// A burst that exceeds the capacity by exactly one request is tolerated this many times in a run.
+/// A bucket that earns whole tokens can earn one in the middle of a burst and correctly admit one
+/// more request, but that is rare.
 const BURSTS_WITH_EXTRA_MAX: usize = 2;
 
 /// The server's decision on one request.

@@ -9,7 +9,7 @@ use super::process::{GOOD, GREEDY, Settings, Timer};
 
 /// How long a client waits for an answer.
 const TIMEOUT: Span = Span::from_secs(5);
-/// A burst is aimed at the end of the first window that ends after this.
+/// The third client's bursts are timed relative to the first window boundary at or after this time.
 const BURST_AFTER: Span = Span::from_secs(2);
 /// A request that must arrive before a window ends is sent this many mean latencies earlier.
 const LEAD_LATENCIES: f64 = 2.0;

@@ -11,8 +11,8 @@ use crate::recorders::{Count, Rates};
 /// How many of the latest corners of the level's line, and of the latest decisions, are kept.
 const CORNERS_MAX: usize = 400;
 const DECISIONS_MAX: usize = 250;
-/// The most steady requests that the trace's time axis may span. A history always holds at least
-/// this many.
+/// The time axis of the diagram's timeline spans at most this many of a client's steady requests. A
+/// history always holds at least this many, so it can fill the axis.
 pub const REQUESTS_MAX: f64 = 150.0;
 /// Requests that pass within this share of a window count as passing at once.
 const BURST_WINDOW_SHARE: f64 = 0.1;

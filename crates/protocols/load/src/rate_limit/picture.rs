@@ -59,7 +59,8 @@ fn headline(run: &Scene<RateLimit>) -> Block {
         passed,
         rejected,
     } = report.demanding;
-    // Requests that are still in flight would keep the counts from adding up.
+    // Leave requests in flight out of `sent`, because they have neither passed nor been rejected
+    // and the headline's counts should add up.
     let in_flight = match run.node(demanding_client(run)) {
         Node::Client(client) => client.calls.open() as u64,
         Node::Server(_) => 0,

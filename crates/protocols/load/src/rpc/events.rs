@@ -3,7 +3,8 @@
 use super::process::{Line, name};
 use super::{Rpc, SentMessage};
 
-/// The sentence for a line that the system has not counted yet.
+/// Describes a log line. Call it before `system` records the line, or a request's first execution
+/// would be described as a duplicate.
 pub fn line(system: &Rpc, line: &Line) -> String {
     match *line {
         Line::Sent(request, 1, _) => format!("{} sends request {request}.", name(request.client)),

@@ -134,7 +134,8 @@ impl Caller {
             _ if disk.last == 0 || run.is_down(client) => String::new(),
             _ if disk.waits => format!("{request}, attempt {}", tries(run, client)),
             Some(true) => format!("{request} confirmed"),
-            // The client cannot tell that the reply was meant for another request.
+            // The reply was meant for another request. The client cannot tell, and believes that
+            // its own was executed, hence the quotation marks.
             Some(false) => format!("{request} “confirmed”"),
             None => format!("gave up on {request}"),
         };
@@ -268,7 +269,9 @@ impl RpcDiagram {
             }
         }
         if is_detailed {
-            // A loss stays on the link until the next attempt, instead of fading.
+            // `Exchange::paint` marks a lost message with a cross until the next attempt. Remove
+            // the cluster's own fading mark for it, except while the message is still shown
+            // travelling.
             topology.losses.retain(|loss| {
                 let caller = &self.callers[loss.from.max(loss.to) as usize - 1];
                 let stays_on_link = caller
@@ -293,7 +296,8 @@ impl RpcDiagram {
                 }
                 None => pen.line(start, end, Stroke::new(Tone::Muted, 0.09 * unit).faded(0.3)),
             }
-            // The link ends at the timer's ring, so the cluster draws it only where it is cut.
+            // The link was drawn above, so that it starts at the ring of the client's timer. Remove
+            // the cluster's own copy, unless it is needed to show that the link is cut.
             topology.links.retain(|link| link.cut || link.b != client);
         }
         layout.paint(&topology, pen);

@@ -97,7 +97,8 @@ pub(super) fn is_duplicate(run: &Scene<Rpc>, index: usize) -> bool {
     run.system.requests.is_duplicate(list, index)
 }
 
-/// Requests by outcome, above the size of the table if the server answers retries from one.
+/// A chart of how many requests ran once, more than once and never. Under exactly-once semantics, a
+/// chart of the deduplication table's size may stand beneath it.
 fn totals(run: &Scene<Rpc>) -> Picture {
     let system = &run.system;
     let now = run.now();

@@ -99,7 +99,8 @@ pub struct RequestId {
 /// E.g. "A1", Ann's first.
 impl Display for RequestId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // A client that has lost its disk continues from a much higher number.
+        // A client that has lost its disk continues from a much higher number, so show only the low
+        // bits to keep the label short.
         let number = self.number & 0xff_ffff;
         write!(f, "{}{number}", &name(self.client)[..1])
     }

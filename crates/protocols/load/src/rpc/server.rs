@@ -61,7 +61,7 @@ impl Store {
         self.kept.values().map(Vec::len).sum()
     }
 
-    /// About how many bytes a clone takes, which shares the list.
+    /// The approximate size of a clone. The list is not counted, because clones share it.
     pub fn size_bytes(&self) -> usize {
         self.kept() * size_of::<Receipt>()
     }

@@ -51,7 +51,8 @@ pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
     };
     let (lanes, links) = diagram.blocks((from, to), run.now().as_secs_f64());
     let [list, cached, count] = lists(run);
-    // Only a server that answers retries from its cache has a use for these rows.
+    // Show the cached replies only under exactly-once semantics, where they are used to answer
+    // retries.
     let caches = settings.semantics == Semantics::ExactlyOnce;
     let both = grid([list].into_iter().chain(caches.then_some(cached))).gap(0.4);
     let count = caches.then(|| row(count).gap(0.4));
@@ -135,7 +136,8 @@ fn server_events(run: &Scene<Rpc>, from: f64) -> Vec<Event<Block>> {
         Some(Event::instant((lane(SERVER), at.as_secs_f64()), block))
     });
     let events: Vec<_> = events.collect();
-    // A name that would overlap its neighbour is left out, and the dot beneath it remains.
+    // The diagram leaves out a label that would overlap its neighbour, so put a dot under each
+    // label to mark the event in any case.
     let dots = events
         .iter()
         .map(|event| Event::instant((event.lane, event.at), sign(Sign::Dot, Tone::Muted)));

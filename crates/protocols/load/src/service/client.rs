@@ -17,7 +17,8 @@ pub struct Outstanding {
     pub to: NodeId,
     /// Whether the user sent it manually, as opposed to generated traffic.
     pub by_hand: bool,
-    /// The value of [`Client::sources`] when it was sent.
+    /// The value of [`Client::sources`] when it was sent. If the user has replaced the source
+    /// since, this request must not count towards the new source's batch.
     source: u32,
 }
 

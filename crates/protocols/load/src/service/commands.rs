@@ -328,7 +328,7 @@ fn rate(words: &Words) -> Result<OwnCommand<Service>, CommandError> {
     }))
 }
 
-/// The normal form of a manual request.
+/// The normal form of a manual request: the one spelling in which its command is stored.
 fn normal_form(settings: &Settings, to: Option<NodeId>, rpc: &Rpc) -> String {
     let number = settings.number(to.unwrap_or(BALANCER));
     match rpc {

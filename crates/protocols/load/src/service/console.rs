@@ -45,7 +45,8 @@ const SCRIPTS: &[Script] = &[
 
 /// The client's screen shows at most this many responses.
 const RESPONSES_MAX: usize = 16;
-/// The batch size that the load balancing view starts if there is no other traffic to show.
+/// If `visualize_load_balance.py` finds no traffic to show, it makes the client send this many
+/// requests at a time.
 const VIEW_BATCH_SIZE: u32 = 5;
 
 fn endpoints(lab: &Lab) -> Vec<Endpoint> {
@@ -61,7 +62,8 @@ fn endpoints(lab: &Lab) -> Vec<Endpoint> {
 fn load_balance(lab: &Lab, _: &CommandLine) -> Result<Typed, CommandError> {
     let run = lab.scene::<Service>();
     let is_quiet = match client(run).manual_batches() {
-        // A client that targets one node leaves no distribution to show.
+        // Traffic to a single server counts as none, because it shows nothing about how load is
+        // spread.
         Some((threads, to)) => threads == 0 || matches!(to, To::Server(_)),
         None => run.config().arrivals == Pace::None,
     };
@@ -128,7 +130,8 @@ fn node(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
         commands.push("requests 0".into());
         text += "Stopped the background traffic; client.py sends new requests.\n";
     }
-    // Requests in progress would otherwise time out in the middle of the next measurement.
+    // Restarting the server loses its requests in progress, which would time out in the middle of
+    // the next measurement. Restart the client too, so that it forgets them.
     let is_target = |(threads, to): (u32, To)| threads > 0 && to == To::Server(node);
     if client(run).manual_batches().is_some_and(is_target) && run.is_up(node) && run.is_up(CLIENT) {
         commands.extend(["crash client", "restart client", "requests 0"].map(String::from));

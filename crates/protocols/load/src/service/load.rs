@@ -8,7 +8,8 @@ use faultline_sim::{NodeId, Span, Status, Time, World};
 use super::process::Node;
 use crate::charts::LONG_SECONDS;
 
-/// This many servers are recorded one by one.
+/// How many servers, counting from the first, have their load recorded individually. These are the
+/// followed servers.
 pub const FOLLOWED: usize = 5;
 const SECOND: Span = Span::from_secs(1);
 

@@ -81,7 +81,7 @@ pub(super) struct Flow {
     is_fifo: bool,
     /// The client sends only manual requests.
     by_hand: bool,
-    /// The write that timed out, if no other call has.
+    /// The label of a manual write that timed out, if it is the only call that has timed out.
     unconfirmed: Option<String>,
 }
 
@@ -209,7 +209,8 @@ fn cluster(run: &Scene<Service>, members: &[Member], lanes: &[Lane]) -> Topology
     };
     let hub = NodeId(first.0 - 1);
     let view = ClusterView::of(run).nodes(node).messages(style);
-    // Draw only the hub's links. A manual request that bypasses the balancer is drawn without one.
+    // Draw only the links of the hub, which is the balancer or, without one, the client. A manual
+    // request that bypasses the balancer is drawn without a link.
     let is_linked = |a, _| a == hub;
     view.links(is_linked).build()
 }
@@ -246,8 +247,8 @@ fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNo
     let state = match configured_slowdown * run.network().slowness(id) {
         _ if !run.is_up(id) => String::new(),
         _ if member.server.is_rejecting => "failing".into(),
-        // Give no number for so large a ratio of work, because it is far from the ratio of the
-        // latencies, which include the network.
+        // Give no number here. The factor compares only the work, so one this large would be far
+        // from the ratio of the latencies on screen, which include the network.
         _ if configured_slowdown >= 100.0 => "much slower".into(),
         factor @ 9.95.. => format!("{factor:.0}× slower"),
         factor @ 1.05.. => format!("{}× slower", libm::round(factor * 10.0) / 10.0),
@@ -278,7 +279,8 @@ fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNo
 
 impl Diagram for Flow {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
-        // The queues here also show which requests have timed out, so they replace the plain ones.
+        // Hide the cluster's standard queues. This diagram draws its own, which also show which
+        // requests have timed out.
         let mut cluster = cluster.clone();
         cluster.nodes.iter_mut().for_each(|node| node.queue = None);
         if !pen.shows("timeouts") {

@@ -211,7 +211,8 @@ fn timeouts(run: &Scene<Service>) -> Chart {
         .line(Line::new("", Tone::Bad, points).steps().area())
 }
 
-/// How long a request takes beside the others of its batch, and the computing that it needs.
+/// Two bars: the computing time that one request needs, and its median latency when it shares the
+/// server with the rest of its batch.
 fn slowdown(run: &Scene<Service>, only: &Member) -> Chart {
     let work = figures::work(run, only);
     let [median, _] = figures::latencies(run);

@@ -12,7 +12,8 @@ pub(super) const SMALL_CLUSTER_MAX: usize = 12;
 /// The shortest backlog, beyond one request per worker, that counts as growing. A shorter one could
 /// be due to chance, even at a server that cannot keep up.
 const BACKLOG_MIN: u32 = 4;
-/// While the cluster has capacity to spare, chance can overload one server by up to this factor.
+/// While the cluster has capacity to spare, one server may get more work than it can do just by
+/// chance. It then counts as overloaded only above this multiple of its capacity.
 const CHANCE_OVERLOAD: f64 = 1.2;
 
 /// The quantity that a run's headline shows.
@@ -47,8 +48,8 @@ impl Measure {
         }
     }
 
-    /// The latency that the headline quotes. It covers the moving window if a chart's line ends at
-    /// that figure, and the whole run otherwise.
+    /// The latency that the headline quotes. Where it stands beside a chart of recent latency that
+    /// it must match, it covers the moving window. Otherwise it covers the whole run.
     pub(super) fn latency(self, run: &Scene<Service>) -> Option<Percentiles> {
         match self {
             Self::Median | Self::Throughput | Self::Tail => figures::percentiles(run),

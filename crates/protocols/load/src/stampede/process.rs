@@ -146,7 +146,7 @@ impl Display for Source {
 
 #[derive(Clone, Debug, Payload)]
 pub enum Timer {
-    /// The clients' next request, or the herd's.
+    /// The next request of the steady traffic, or the single burst, is due.
     Next,
     /// The database is done with a query.
     Done,

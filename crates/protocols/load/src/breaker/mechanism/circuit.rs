@@ -83,8 +83,8 @@ impl Circuit {
         format!("Request {} {status}.", self.request)
     }
 
-    /// Draws the row with the failure count and the latest outcomes below it, for use when the
-    /// state machine is not shown.
+    /// Draws the client, its breaker and the server, with the failure count and the latest outcomes
+    /// below them. It is used when the state machine is not shown.
     pub fn paint_with_history(
         &self,
         cluster: &Topology,
@@ -107,7 +107,8 @@ impl Circuit {
         self.paint_history(history, breaker.is_some(), pen);
     }
 
-    /// Draws the row into an area. A beam joins the breaker to the panel below it, if there is one.
+    /// Draws the client, its breaker and the server in `area`. If there is a `panel` of the
+    /// breaker's details below, a shaded wedge joins the breaker to it.
     pub fn paint(
         &self,
         cluster: &Topology,

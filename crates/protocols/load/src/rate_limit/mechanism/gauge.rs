@@ -68,7 +68,8 @@ impl Gauge {
                 }
             }
             Algorithm::LeakyBucket => {
-                // The request that left last holds its slot until the next one may leave.
+                // The level includes the request that left last, until the next one may leave. That
+                // request is no longer waiting, so subtract it.
                 let waiting = (libm::ceil(level) - 1.0).max(0.0);
                 gauge.count = format!("{waiting} waiting");
                 gauge.next = ["nothing to drain", "empty"].map(str::to_owned);
@@ -102,7 +103,8 @@ impl Gauge {
                 }
             }
             Algorithm::SlidingCounter => {
-                // At the next boundary, only this window's count is left.
+                // The previous window's share falls to zero at the next boundary, so the level at
+                // that time is the current window's count.
                 let current = gate.level(now + to_boundary);
                 let overlap = to_boundary.as_secs_f64() / length;
                 let sum = format!(

@@ -32,13 +32,13 @@ pub fn url(server: u32) -> String {
     format!("http://localhost:{}", port(server))
 }
 
-/// The normal form of a read from one server.
+/// The `curl` command that reads a key from one server, spelt as it is stored in a run.
 pub fn get_command(server: u32, key: &str) -> String {
     let quote = if key.contains(' ') { "'" } else { "" };
     format!("curl {quote}{}/data/{key}{quote}", url(server))
 }
 
-/// The normal form of a write to one server.
+/// The `curl` command that writes a value to one server, spelt as it is stored in a run.
 pub fn put_command(server: u32, key: &str, value: &str) -> String {
     // Escape apostrophes, which would otherwise end the shell's quoted string.
     let url = url(server);

@@ -112,7 +112,8 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         let min_height = (count * LANE_HEIGHT_MIN + 9.0) * unit;
         area = readout.paint(area, min_height, pen);
     }
-    // A batch waits for its slowest server, so there the latencies say more than the shares.
+    // A closed-loop client waits for the slowest server in each batch. So if the servers differ in
+    // speed, show each one's latency in place of its share of the traffic.
     let is_uneven = flow.readout.as_ref().is_some_and(Readout::is_uneven);
     let slowest = flow.lanes.iter().filter_map(|lane| lane.latency).max();
     let has_spare_height = |area: Rect| {
@@ -230,7 +231,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             node.role = "Server".into();
         }
         if radius < unit {
-            // Neighbouring arcs would run into each other.
+            // Hide the progress arc, which at this size would run into the next server's.
             cluster.nodes[first + index].timer = None;
         }
         if columns.share.1 > 0.0 && lane.share > 0.0 {

@@ -44,7 +44,7 @@ impl Readout {
         )
     }
 
-    /// The figures that have been revealed, each with its name.
+    /// The figures that the lesson does not hide, each with its name.
     fn visible_figures(&self, pen: &Pen) -> Vec<(&str, &'static str)> {
         let mut visible = match &self.work {
             Some(work) => vec![(&*self.median, "latency"), (&**work, "computing each")],

@@ -73,7 +73,8 @@ struct Write {
     request: Request,
     store: u8,
     obligation: Obligation,
-    /// Whether the client received a failure for it. Only charges need this.
+    /// Whether the client was told that it had failed. This is set only for providers, to find
+    /// payments that failed but were charged.
     has_failed: bool,
     /// Whether a queue has held it for this store.
     was_queued: bool,
@@ -230,8 +231,10 @@ impl Audit {
             })
     }
 
-    /// Counts a consumed message as permanently held if its queue leads to no store. In a design
-    /// with branches, only a reply to the queue itself proves that it was consumed.
+    /// Handles a service's reply that it has finished a request. If the request came through a
+    /// queue that leads to no store, being consumed is all that can happen to it. It therefore gets
+    /// a permanent copy here, so that leaving the queue does not count as a loss. In a design with
+    /// branches, only a reply to the queue itself proves that it was consumed.
     fn on_done(&mut self, world: &World<Machine>, id: RequestId, caller: NodeId) {
         let plan = world.config();
         for (slot, store) in self.slots(id).zip(&plan.stores) {

@@ -56,7 +56,8 @@ pub struct Diagnosis {
     pub open_circuits: Vec<(usize, usize)>,
     /// An autoscaled service that bears on the first finding, and what its autoscaler is doing.
     pub scaler: Option<(usize, AutoscalerState)>,
-    /// Whether the first finding is about something that requests can do without.
+    /// Whether the first finding is a minor one, such as failing optional calls or stale reads. No
+    /// part is then named as the culprit.
     is_minor: bool,
     /// How the clients are faring.
     pub health: Health,

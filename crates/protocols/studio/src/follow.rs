@@ -175,7 +175,8 @@ async fn report(mut replay: Replay, subject: Subject) -> Result<Report, String> 
         }
     };
     let repeat = anomaly.filter(|anomaly| Category::of(anomaly) == Category::Duplicate);
-    // A provider may be sent a retry after the client has been told of the failure.
+    // A provider may be sent a retry after the client has been told of the failure, so follow an
+    // orphaned payment until the provider has charged it.
     let orphan = first_orphan.filter(|(payment, _)| payment.id == request.id);
     let trail = replay
         .trail(request, |trail| {

@@ -62,7 +62,9 @@ impl Memory {
         }
     }
 
-    /// When the run next needs an input, given the time of the platform's next one.
+    /// When the studio's `on_input` must next be called. Normally that is `platform`, the time of
+    /// the platform's next action. A run that is out of memory needs one call at once, to stop it,
+    /// and none after that.
     pub fn input_time(self, platform: Option<Time>) -> Option<Time> {
         match self {
             Self::Sufficient { .. } => platform,

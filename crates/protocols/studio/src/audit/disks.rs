@@ -80,8 +80,8 @@ impl Audit {
         ids.len() as u64
     }
 
-    /// Whether to search for the unsaved writes now, because the next event comes after the search
-    /// is due.
+    /// Whether to search for the unsaved writes now. A search can only follow an event, so it is
+    /// made early, after the last event before it falls due.
     pub fn is_search_due(&self, world: &World<Machine>) -> bool {
         !self.unsaved.is_empty()
             && world
@@ -89,7 +89,8 @@ impl Audit {
                 .is_none_or(|next| next > self.last_search + SEARCH_INTERVAL)
     }
 
-    /// Gives up on the unsaved writes that nothing is carrying any more.
+    /// Gives up on each unsaved write that is no longer in a message or in progress at a running
+    /// machine. If it was confirmed, it then counts as lost.
     pub fn search_for_unsaved(&mut self, world: &World<Machine>) {
         if self.unsaved.is_empty() {
             return;

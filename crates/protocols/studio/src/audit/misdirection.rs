@@ -19,7 +19,8 @@ pub(super) struct Destinations {
     by_key: Table<Destination>,
     /// The databases that any client's writes can reach.
     writable_databases: Stores,
-    /// False if every read is certain to meet every write, so that nothing needs to be recorded.
+    /// False if reads and writes are certain to have a store in common. No read can then be
+    /// misdirected, so nothing needs to be recorded.
     can_diverge: bool,
 }
 

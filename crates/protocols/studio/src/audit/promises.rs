@@ -179,8 +179,10 @@ impl Audit {
         responsible
     }
 
-    /// The store that was skipped but is still responsible for the write, because no other has it.
-    /// A call that has timed out may still be on its way there, so the write is not lost yet.
+    /// Handles a write whose optional calls failed. If no other store has it or has promised to
+    /// keep it, this returns one of the skipped stores to hold responsible, so that the loss is
+    /// reported. The write is only marked as unsaved for now, because a call that has timed out may
+    /// still be on its way there.
     fn fallback_store(
         &mut self,
         world: &World<Machine>,

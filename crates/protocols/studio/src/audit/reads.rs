@@ -70,8 +70,9 @@ impl Confirmations {
 }
 
 impl Audit {
-    /// Returns whether one value of a response is an anomaly. Only the key that the user asked for
-    /// is covered by their session.
+    /// Checks one value of a response, and returns whether it is an anomaly. A read that fans out
+    /// also returns other keys' values, but read-your-writes covers only the key that the user
+    /// asked for, which `is_own_key` marks.
     pub(super) fn check_read(
         &mut self,
         world: &World<Machine>,
@@ -173,7 +174,8 @@ impl Audit {
         };
         match plan.parts[plan.part_of(responder)].database {
             _ if missed.stored_copies == 0 || missed.stored > read.began => absence_cause,
-            // A synchronous primary hides a write that it has stored until a replica has it too.
+            // A synchronous primary hides a write that it has stored until a replica has it too. So
+            // if the current primary missed the write, treat the write as not having arrived.
             Some(_) if holding.primary == responder && holding.since <= read.began => absence_cause,
             Some(database) if database.replica_reads && !is_replaced => StaleCause::Replica,
             Some(_) => StaleCause::OldPrimary,

@@ -1,8 +1,10 @@
 //! The calls from which an answer was assembled.
 //!
 //! A service that makes several calls returns one answer, but the client has seen every value in
-//! it, and relies on every store that confirmed. Abandoned attempts and failed calls are no part
-//! of it, so the audit follows receipts back from the answer that actually arrived.
+//! it, and relies on every store that confirmed. Such an answer carries a *receipt*: a number under
+//! which the service reported the answers that it had gathered. Abandoned attempts and failed calls
+//! contribute nothing, so the audit follows the receipts back from the answer that actually
+//! arrived.
 
 use std::num::NonZeroU32;
 

@@ -276,7 +276,8 @@ pub(super) fn degraded(run: &Scene<Studio>, moment: &Moment) -> Option<Degraded>
     })
 }
 
-/// A rare slow call that is common in a request, because the request makes many.
+/// A long tail caused by fan-out: few calls are slow, but each request makes so many that it often
+/// has to wait for one.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stragglers {
     /// The service that fans out.

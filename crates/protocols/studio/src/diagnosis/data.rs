@@ -18,9 +18,9 @@ const REQUESTS_PER_STALE_MAX: u64 = 25;
 /// Confirmed writes that are gone.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Loss {
-    /// The part that lost the example.
+    /// The part that lost `example`.
     pub part: usize,
-    /// One of them.
+    /// One of the lost writes.
     pub example: Anomaly,
     /// Whether any was lost in the last few seconds.
     pub is_fresh: bool,
@@ -31,7 +31,7 @@ pub struct Loss {
 /// Payments that were applied twice.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Duplicates {
-    /// The part that applied the example.
+    /// The part that applied `example`.
     pub part: usize,
     /// The first of them.
     pub example: Anomaly,
@@ -40,7 +40,7 @@ pub struct Duplicates {
 /// Payments that were charged, although their clients were told that they had failed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Orphans {
-    /// The provider that charged the example.
+    /// The provider that charged `example`.
     pub part: usize,
     /// The first of them.
     pub example: RequestId,
@@ -49,7 +49,7 @@ pub struct Orphans {
 /// Reads that returned old values.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct StaleReads {
-    /// The part that answered the example.
+    /// The part that answered `example`.
     pub part: usize,
     /// The first of them.
     pub example: Anomaly,
@@ -89,7 +89,8 @@ pub(super) fn duplicates(moment: &Moment) -> Option<Duplicates> {
 pub(super) fn stale_reads(moment: &Moment) -> Option<StaleReads> {
     let count = moment.so_far(|second| second.stale);
     let is_often = count * REQUESTS_PER_STALE_MAX >= moment.so_far(|second| second.requests);
-    // Users notice when they miss their own writes, however rare that is.
+    // Users notice when they miss their own writes. So report even infrequent stale reads if at
+    // least a quarter of them are of that kind.
     let is_noticed = 4 * moment.status.totals.own_writes_missed >= count;
     let mut anomalies = moment.status.anomalies.iter();
     let example = *anomalies.find(|anomaly| matches!(anomaly.kind, AnomalyKind::Stale { .. }))?;

@@ -16,7 +16,8 @@ const TIE_RATIO_OVERALL: f64 = 0.75;
 const TIE_RATIO_LAST_SECOND: f64 = 0.5;
 /// How many of a group's overdue requests are examined.
 const OVERDUE_SAMPLE_SIZE: usize = 1_000;
-/// With no more requests than this, a second can pass without a response by chance.
+/// With no more requests than this, a second can pass without a response by chance, so that alone
+/// does not count as an outage.
 const LIGHT_TRAFFIC_REQUESTS: u32 = 10;
 
 /// How the clients are faring.
@@ -128,7 +129,8 @@ fn is_total_outage(moment: &Moment, has_overdue: bool) -> bool {
 
 fn traffic(moment: &Moment, has_overdue: bool) -> Traffic {
     let last = moment.second();
-    // Light traffic has idle seconds, which are not worth reporting.
+    // Light traffic has idle seconds, which are not worth reporting, so look back for the latest
+    // second that had any traffic.
     let mut recent = moment.status.seconds.iter().rev().take(10).copied();
     let second = recent
         .find(|second| second.requests + second.succeeded + second.failed > 0)
@@ -180,7 +182,7 @@ fn busiest(moment: &Moment) -> Option<Busiest> {
         {
             None
         }
-        // The idle instances' capacity is of no use without a balancer.
+        // Without a balancer, the first instance gets every request, so measure only that one.
         _ if moment.lacks_balancer(part) => moment.machines(part)[0].load.occupied,
         Kind::Service => moment.load(part).occupied,
         Kind::Database => moment.load(part).utilisation,

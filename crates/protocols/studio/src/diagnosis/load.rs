@@ -152,7 +152,8 @@ fn cause(moment: &Moment, part: usize) -> Option<OverloadCause> {
     if moment.kind(part) == Kind::Service {
         return Unresponsive::of(moment, part).map(OverloadCause::FewerInstances);
     }
-    // Until keys have moved, their old shard has their traffic, however evenly they are placed.
+    // A shard keeps its keys' traffic until they have moved to a new shard. So an unfinished move
+    // may explain the overload, however evenly the keys will be placed afterwards.
     let joining_shards = shards::joining(moment).filter(|joining_shards| {
         !joining_shards.contains(&part)
             && shards::siblings(moment, part).any(|other| joining_shards.contains(&other))

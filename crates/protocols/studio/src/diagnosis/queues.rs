@@ -108,7 +108,9 @@ fn backlog_cause(
         && behind.all(|part| {
             !is_busy(part) && !moment.is_starved(part) && Unresponsive::of(moment, part).is_none()
         });
-    // Failures come in waves, one for each round of redeliveries, so a second may have none.
+    // Deliveries fail in waves, one for each round of redeliveries, so the last second may have had
+    // no failures. Detect redeliveries from the prefetch slots instead: a message that waits to be
+    // redelivered takes a slot, but has no call in flight.
     let machines = run.config().parts[queue].nodes();
     let slots_in_use: u32 = machines
         .filter(|node| run.is_up(*node))

@@ -201,7 +201,8 @@ pub(super) fn last_hop(moment: &Moment, connection: usize) -> usize {
             0.0
         }
     });
-    // A slow part's own messages are slow, so it also seems to be waiting for others.
+    // A fault that slows a part also slows its messages, so it seems to be waiting for others. If
+    // this part has a problem of its own, go deeper only if the part at the end has one too.
     let deeper = next.map(|next| last_hop(moment, next));
     deeper
         .filter(|hop| {
@@ -232,7 +233,9 @@ pub(super) fn is_healthy(run: &Scene<Studio>, moment: &Moment, connection: usize
                 return true;
             }
             let load = moment.load(part);
-            // Just after a repair, the last second's figures still show the fault.
+            // Just after a repair, the last second's figures may still show the fault. Until they
+            // have settled, a part counts as healthy only if its measured times are close to its
+            // service time.
             let is_at_usual_speed = moment.is_settled
                 || matches!(moment.kind(part), Kind::Service | Kind::Outside)
                     && load.wait + load.work_time < moment.settings(part).span("service_time") * 2;
@@ -269,7 +272,8 @@ pub(super) fn undersized(run: &Scene<Studio>, moment: &Moment, connection: usize
     if is_healthy(run, moment, connection) {
         return starved.or(Some(from));
     }
-    // Calls time out in the queue of a starved service, however healthy the parts behind it are.
+    // The route can look unhealthy only because calls time out in the queue of a service that has
+    // run out of workers. Blame that service if everything behind it is healthy.
     starved.filter(|&part| {
         let mut onward = moment.design.outgoing(part);
         moment.design.reached_from(part)[root(moment, connection)]

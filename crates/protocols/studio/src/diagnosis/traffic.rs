@@ -335,7 +335,8 @@ pub(super) fn hindrance(
 /// reported as healthy.
 pub(super) fn are_many_late(moment: &Moment) -> bool {
     let second = moment.second();
-    // Users who wait for their responses stop sending, so no new deadlines pass.
+    // Users in a closed loop stop sending while they wait, so no new deadlines pass. A second in
+    // which requests are overdue and none succeeds therefore counts too.
     let is_stuck = second.longest_wait.is_some() && second.succeeded == 0;
     is_stuck || f64::from(second.overdue) > HIGH_FAILURE_SHARE * f64::from(second.requests)
 }

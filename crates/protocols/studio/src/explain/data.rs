@@ -83,7 +83,8 @@ pub(super) fn anomaly(names: Names, example: &Anomaly, health: &Health) -> Draft
             let first = time(first);
             let again = time(example.at);
             let why = capitalised(why);
-            // Where a provider makes the charges, a database only keeps records of them.
+            // If the design has a provider, that charges the customer. A duplicate in a database is
+            // then only a second record, and not a second charge.
             let is_record = names.kind(example.machine) != Kind::Outside
                 && names.0.parts_of(Kind::Outside).next().is_some();
             let effect = if is_record {

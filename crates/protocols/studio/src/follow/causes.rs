@@ -24,7 +24,9 @@ pub(super) async fn of(anomaly: &Anomaly, trail: &Trail, replay: &mut Replay) ->
         value.store
     });
     let mut chain = CauseChain::new(replay, store);
-    // A read can begin in the instant that its write is confirmed, and must be listed after it.
+    // Steps at the same time are listed in the order in which they were added. A stale read can be
+    // sent in the instant that the write it missed is confirmed, so `stale` adds its sending later,
+    // after the write's steps.
     if !matches!(anomaly.kind, AnomalyKind::Stale { .. }) {
         chain.sending(trail);
     }

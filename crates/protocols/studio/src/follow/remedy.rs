@@ -72,7 +72,8 @@ pub(super) fn of(anomaly: &Anomaly, trail: &Trail, studio: &Studio, plan: &Plan)
             Some(format!("At {name}, turn off “Single flight”. Every miss then reaches the database, and the cache itself can still be stale."))
         }
         AnomalyKind::Stale { cause: StaleCause::Cache, .. } => {
-            // A write invalidates only if it passes a service that uses this cache.
+            // A write invalidates the cache only if it passes a service that uses this cache. So
+            // suggest invalidation only if no service can store a write without using it.
             let uses_cache = |service| design.connection(service, part).is_some();
             let stores = |service: &usize| !plan.branches || plan.parts[*service].source.is_some();
             let helps = design.parts_of(Kind::Service).filter(stores).all(uses_cache)

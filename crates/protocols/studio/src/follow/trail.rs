@@ -91,7 +91,7 @@ pub(super) struct Visit {
     pub is_deduplicated: bool,
     /// Whether a queue still holds it.
     pub is_queued: bool,
-    /// The read whose fetch it waited for.
+    /// With single flight, the other read whose fetch it waited for.
     pub shared: Option<RequestId>,
     pub reply: Option<(Answer, MessageId)>,
     /// When it was answered, or its machine crashed.
@@ -395,11 +395,13 @@ impl Trail {
         let plan = run.config();
         match event {
             Event::Began { request } => {
-                // An anomaly may name one of the other keys of a read that fans out.
+                // Use the request as the client made it. The trail may have been started from an
+                // anomaly, whose copy can have another key if the read fanned out.
                 self.request = request;
                 self.visits.push(Visit::new(node, None, run));
             }
-            // This machine delivers its copy if the one that accepted the message falls silent.
+            // Another of the queue's machines has stored a copy. Give it a visit, because it
+            // delivers that copy if the machine that accepted the message falls silent.
             Event::Mirrored { .. } => self.visits.push(Visit {
                 ended: Some(now),
                 is_queued: true,

@@ -31,7 +31,8 @@ pub(super) fn of(trail: &Trail, replay: &Replay) -> (Waterfall, Delays) {
         builder.visit(0);
     }
     let delays = std::mem::take(&mut builder.delays);
-    // A queue answers first, and delivers afterwards.
+    // A queue acknowledges a request before delivering it, so `visit` skipped its deliveries. Add
+    // them now at depth 1, as work that the client did not wait for.
     builder.depth = 1;
     for (index, visit) in trail.visits.iter().enumerate() {
         if builder.kind(visit.node) == Kind::Queue {
@@ -124,7 +125,8 @@ impl Builder<'_> {
     /// The phrase that follows "It spent 5 ms" for a phase at a machine.
     fn place(&self, phase: Phase, node: NodeId) -> String {
         let name = self.replay.name(node);
-        // Queueing can be distinguished from work only once a worker has finished.
+        // Queueing can be distinguished from work only once a worker has finished. Until then, say
+        // only that the request was held up.
         let is_served = |visit: &Visit| visit.node == node && visit.served.is_some();
         match phase {
             Phase::Queueing if self.trail.visits.iter().any(is_served) => {

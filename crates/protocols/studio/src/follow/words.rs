@@ -69,7 +69,8 @@ pub(super) fn summary(
     obstacle: Option<&Finding>,
     plan: &Plan,
 ) -> String {
-    // The delay already describes the slowest parallel call.
+    // Leave out a finding about stragglers, because `delay` already describes the wait for the
+    // slowest parallel call.
     let obstacle = obstacle
         .filter(|finding| !matches!(finding, Finding::Stragglers(_)))
         .and_then(|finding| in_hindsight(&plan.design, finding))

@@ -34,7 +34,8 @@ impl Behaviour for Outside {
     }
 
     fn on_request(&mut self, mut task: Task, cx: &mut Context) {
-        // Ignore the branch, so that a card charged along two routes counts as a duplicate.
+        // The audit treats writes with different `branch` values as deliberately separate. Clear
+        // it, so that a card charged along two routes counts as a duplicate.
         task.request.branch = 0;
         let work = self
             .effort

@@ -1,5 +1,5 @@
-//! Draws the connections. The width of each line shows its traffic, and coloured cores show the
-//! shares of attempts that fail or are retries.
+//! Draws the connections. The width of each line shows its traffic, and coloured stripes along its
+//! middle (its cores) show the shares of attempts that fail or are retries.
 
 use faultline_design::Kind;
 use faultline_view::Tone;
@@ -60,7 +60,8 @@ impl Painter<'_, '_> {
             } else {
                 (TRAFFIC_TONE, width(flow.rate))
             };
-            // The curves between rows are tighter than those between columns.
+            // Draw thinner lines in a vertical layout, because the curves between rows are tighter
+            // than those between columns.
             let width = width * unit * if self.layout.is_vertical() { 0.8 } else { 1.0 };
             if self.pen.is_marked(&connection_mark(&moment.design, index)) {
                 self.stroke(route, Stroke::new(Tone::Mark, width + unit * 0.6));

@@ -40,8 +40,9 @@ impl Plan {
 
     /// A network with each connection's latency and loss, to which faults add their own.
     pub(crate) fn network(&self) -> Network {
-        // Use the lowest latency for the default link, because a fault replaces that link but can
-        // only worsen the specific ones.
+        // Use the lowest latency for the default link. A network-wide fault overwrites the
+        // default's latency, whereas a link with a latency of its own keeps the worse of the two.
+        // The slower connections therefore keep their latency when a fault sets a lower one.
         let min_latency = self.links.iter().map(|link| link.settings.latency).min();
         let common = link_with_mean_latency(min_latency.unwrap_or_default());
         let mut links = Vec::new();

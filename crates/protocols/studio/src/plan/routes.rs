@@ -76,8 +76,9 @@ impl Plan {
         }
     }
 
-    /// Whether a service's queue takes the place of another call. It does not if a filter or a
-    /// balancer behind the queue could keep this kind of request from any of that call's stores.
+    /// Whether a service sends this kind of request to its queue instead of making another call. It
+    /// does not if a `requests` setting or a balancer behind the queue could keep the request from
+    /// any of that call's stores.
     fn replaces(&self, queue: usize, call: usize, operation: Operation) -> bool {
         let [queued, direct] =
             [queue, call].map(|connection| self.route(self.links[connection].to, operation));

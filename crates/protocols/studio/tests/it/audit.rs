@@ -135,7 +135,8 @@ fn check(mut lab: Lab) -> [usize; 3] {
     let mut stored = BTreeMap::<_, Vec<Time>>::new();
     let mut totals = status(&lab).totals;
     let mut last_failure = Time::ZERO;
-    // A second failover can bring a write back. Reads may miss it meanwhile, if it was reported lost.
+    // The writes that were ever reported lost. A second failover can bring one back, but a read
+    // that missed it meanwhile need not count as stale.
     let mut once_lost = BTreeSet::new();
     let mut duplicate_cases = BTreeMap::new();
     watch(&mut lab, Time::from_secs(38), |lab, event| match event {
@@ -227,7 +228,9 @@ fn check(mut lab: Lab) -> [usize; 3] {
         "duplicates: {run}"
     );
 
-    // Concurrent writes may be put in either order, so staleness is bounded from both sides.
+    // Concurrent writes may be put in either order, so brute force cannot always say whether a read
+    // is stale. Check that the audit reports every read that must be stale, and none that cannot
+    // be.
     let was_never_lost = |id: RequestId| {
         !once_lost.contains(&id)
             && stored

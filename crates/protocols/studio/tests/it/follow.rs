@@ -407,7 +407,8 @@ fn every_case_can_be_followed_however_many_there_are() {
 
 #[test]
 fn a_long_search_is_spread_over_many_slices() {
-    // The last stale value was cached at the very start.
+    // The last stale value was cached at the very start, so the follower has to search back through
+    // the whole run.
     let lab = play(CACHED, "Users.keys=3 Cache.invalidate=false", "", "50s");
     let mut follower = Follower::new(
         &lab,
@@ -494,7 +495,8 @@ fn a_remedy_is_named_only_where_it_works() {
             )
         });
         assert!(remedy(&before, category).unwrap().contains(expected));
-        // The cache's remedy admits that races remain.
+        // With invalidation on, a read that races with a write can still cache an old value, as the
+        // remedy says. So allow a few stale reads.
         let allowed = if routes == CACHED {
             count(&before, category) / 10
         } else {
@@ -583,7 +585,8 @@ fn a_stale_read_from_a_synchronous_replica_shows_the_acknowledgement_and_the_hea
 
 #[test]
 fn a_step_knows_its_part_whatever_the_parts_are_called() {
-    // "Work at Shop1" would seem to be about a part that is called Work.
+    // Call the database Work. If a step's part were found from its text, "Work at Shop1" would be
+    // attributed to that database.
     let lab = play(
         "Users>Shop>Work",
         "Work.replicate_every=2s",

@@ -47,7 +47,8 @@ impl CauseChain<'_> {
             format!("{} applies {payment}.", self.name(trail.visits[visit].node)),
         );
 
-        // The retry may have overtaken the attempt before it.
+        // The retry may have been applied before the attempt that it repeats, so sort the two paths
+        // into the order in which they were sent.
         paths.sort();
         let [earlier, later] = paths;
         if let Some(fork) = earlier

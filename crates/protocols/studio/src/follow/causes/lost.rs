@@ -28,7 +28,8 @@ impl CauseChain<'_> {
         };
         let name = self.name(machine);
         let write = words::request(request);
-        // A disk may be lost long after the write, and nothing in between matters.
+        // Follow the write up to its loss, unless the cause is a lost disk or a power cut. Those
+        // may come long after the write, and nothing in between matters.
         let trail = self
             .replay
             .trail(request, |trail| {

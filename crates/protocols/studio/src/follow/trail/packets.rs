@@ -173,7 +173,8 @@ impl Packets {
         if count == 0 {
             return false;
         }
-        // The kernel lists only the latest losses, and the crash of a paused machine can lose more.
+        // The kernel lists only the latest losses, and the crash of a paused machine can lose more
+        // than that at once. In that case, also look for messages that the kernel no longer has.
         let is_partial = count > run.losses().count() as u64;
         let mut any = false;
         for packet in self

@@ -62,8 +62,9 @@ impl Call<'_> {
         }
     }
 
-    /// The call that led to this one. Only a service can have several series of attempts in
-    /// progress at once.
+    /// The call before this one on the critical path. A service can have several calls in progress
+    /// at once, each with its own retries, so there a failed attempt at the same call is preferred
+    /// to whichever call ended last.
     fn predecessor(&self, calls: &[Self], is_service: bool) -> Option<Self> {
         let mut others = calls.iter().copied();
         if let Some(first) = self.hedge_of() {

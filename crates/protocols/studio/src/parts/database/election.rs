@@ -123,7 +123,8 @@ impl Database {
             cx.write_store(|store| store.epoch = epoch);
             match std::mem::replace(&mut self.role, Role::Replica(Replica::default())) {
                 Role::Primary(primary) => primary.step_down(cx),
-                // A candidate tries again at its next heartbeat, with a later epoch.
+                // Keep `silence`, so that a candidate tries again at its next heartbeat, with a
+                // later epoch.
                 Role::Replica(Replica { silence, .. }) => {
                     self.role = Role::Replica(Replica {
                         silence,

@@ -29,7 +29,9 @@ pub(super) struct Primary {
     /// Whether this primary has taken over from its only peer, and so confirms writes alone until
     /// the peer is back.
     is_alone: bool,
-    /// The length of the log's prefix that may have been confirmed without these followers.
+    /// The log's length when this primary took over, or when it stopped confirming writes alone.
+    /// Those entries may already have been confirmed to clients, even if the followers have not
+    /// acknowledged them.
     inherited: u32,
     /// The length of the log's prefix that is due to be sent.
     due: u32,
@@ -162,7 +164,8 @@ impl Primary {
     pub fn replicate(&mut self, cx: &mut Context) {
         let before = std::mem::replace(&mut self.due, cx.store().length());
         for index in 0..self.followers.len() {
-            // A follower that is further behind catches up at the pace of its acknowledgements.
+            // Send only to followers that have been sent every earlier entry. One that is further
+            // behind gets its next batch when it acknowledges the last.
             while (before..self.due).contains(&self.followers[index].sent) {
                 self.send_batch(index, cx);
             }

@@ -17,12 +17,14 @@ use crate::message::{Message, Outcome, Request};
 use crate::table::Table;
 
 const HEARTBEAT_INTERVAL: Span = Span::from_millis(200);
-/// Each new disk numbers its messages from a higher multiple of this.
+/// Each new disk numbers its messages from a higher multiple of this. A peer can therefore tell
+/// from a position that the owner has lost its previous disk, and take over that disk's messages.
 const POSITIONS_PER_DISK: u64 = 1 << 32;
 
 #[derive(Clone, Default)]
 pub(super) struct Mirrors {
-    /// The other machines, best first, and how long each has been silent.
+    /// The other machines, and how long each has been silent. Copies go to the first that is alive,
+    /// so those in other zones come first.
     peers: Vec<(NodeId, Span)>,
     /// By position, the messages that no peer has acknowledged, with any caller that is waiting.
     uncopied: Table<(Request, Option<Task>)>,

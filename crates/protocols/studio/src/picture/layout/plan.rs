@@ -114,7 +114,9 @@ impl Plan {
                 let plan = Self::new(tiers, level, vertical, canvas);
                 let min_size = plan.minimum_size(tiers, level.0 >= 14.0);
                 let fit = (canvas.width / min_size.x).min(canvas.height / min_size.y);
-                // Large text is not worth the loss of detail in a crowded tier.
+                // If a crowded tier needed smaller cards than this level's, accept the plan only if
+                // its text is already small. Otherwise try the next level, since large text is not
+                // worth the loss of detail.
                 if fit >= 1.0 && (plan.is_uniform || level.0 <= if vertical { 13.0 } else { 14.0 })
                 {
                     return Ok(plan);

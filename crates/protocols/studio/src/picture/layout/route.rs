@@ -146,7 +146,8 @@ fn corners(path: &[usize], tiers: &Tiers, plan: &Plan, places: &Places) -> Vec<P
     let offset = lines[1] - places.across[from];
     let exits_sideways = tiers.may_exit_sideways(from, path[1])
         && f32::from(tiers.side(path[1])) * offset > source.height / 2.0 + 2.0 * plan.sizes.unit;
-    // Of several that leave by one side, the one that goes furthest leaves first.
+    // If several connections leave by the same side of a card, the one that goes furthest sideways
+    // starts nearest the card's beginning, so that they do not cross.
     let siblings = tiers.children[from].iter();
     let outer =
         siblings.filter(|other| (places.across[**other] - places.across[path[1]]) * offset > 0.0);
@@ -157,7 +158,8 @@ fn corners(path: &[usize], tiers: &Tiers, plan: &Plan, places: &Places) -> Vec<P
         0.0
     };
     let base = body(to).x - stack - ARROWHEAD_UNITS * plan.sizes.unit;
-    // A laptop's screen is narrower than its base.
+    // Clients are drawn as a laptop, whose screen is narrower than its base, so start the line at
+    // the edge of the screen.
     let exit = if places.cards[from].is_centred() {
         0.89
     } else {

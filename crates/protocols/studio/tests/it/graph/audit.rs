@@ -333,7 +333,8 @@ fn a_charge_can_be_orphaned_or_lost() {
     let healthy = run(routes, "", "");
     expect_sound(&healthy);
     expect_none(&healthy, "orphaned_charges");
-    // The failure comes after the charge, and then before it.
+    // The payment fails after the provider has charged it in the first case, and before in the
+    // second.
     for set in ["Shop.A.loss=100", "Shop.Provider.timeout=1ms"] {
         let lab = run(routes, set, "3s crash Shop1");
         let [orphaned, charges] = numbers(&lab, ["orphaned_charges", "charges"]);

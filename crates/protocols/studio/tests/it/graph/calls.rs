@@ -190,7 +190,7 @@ fn events_grow_in_proportion_to_the_calls() {
             "Users.rate=20 Shop.waiting=hold Search.workers=256 Shop.Search.fan_out={calls}"
         );
         let lab = play("Users>Shop>Search", &set, "", "3s");
-        // A call arrives, is worked on and is answered.
+        // Expect about three events for each call: its arrival, the end of its work and its reply.
         let each = lab.events() as f64 / number(&lab, "calls");
         assert!(
             (2.5..3.7).contains(&each),

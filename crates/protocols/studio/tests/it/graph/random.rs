@@ -40,7 +40,8 @@ pub(super) fn graph(seed: u64, has_asides: bool) -> Design {
     }
     for parameter in design.parameters() {
         let values: &[&str] = match parameter.spec.name {
-            // Every write has one database that it cannot do without.
+            // Leave the call to A as it is, so that every write has one database that it cannot do
+            // without.
             "requests" | "optional" if parameter.name.starts_with("Shop.A.") => continue,
             "requests" => &["reads", "writes", "payments"],
             "optional" | "breaker" | "spread" | "single_flight" => &["on"],
@@ -85,7 +86,8 @@ fn a_graph_with_safe_settings_keeps_its_data_and_its_limits_and_leaks_nothing() 
     let mut confirmed = 0.0;
     for seed in seeds(8, 200) {
         let mut design = everywhere(&graph(seed, true), SAFE_SETTINGS);
-        // Behind a queue, an optional call may be the only one that stores a write.
+        // If writes go through the queue, an optional call may be the only one that stores them,
+        // and its failure would lose data. So make every call required.
         if design.is_queued(2) {
             design = everywhere(&design, "optional=off");
         }

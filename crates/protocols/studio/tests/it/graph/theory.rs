@@ -142,7 +142,8 @@ fn exponential_calls_take_the_harmonic_number_in_parallel_and_their_sum_in_seque
 
 #[test]
 fn a_hedge_at_the_95th_percentile_costs_5_percent_and_cuts_the_tail() {
-    // 2% take a second, so 5% outlast the time that 3 in 98 of the others do.
+    // The 95th percentile. 2% of calls take a whole second, so the other 3% of the slowest 5% come
+    // from the 98% whose times are exponential with a mean of 20 ms.
     let p95_micros = (20_000.0 * libm::log(98.0 / 3.0)) as u32;
     let set = format!(
         "{SEARCHING} Users.rate=400 Search.instances=2 Search.service_time=20ms Search.slow_share=2 Shop.Search.spread=on"

@@ -71,7 +71,8 @@ fn violations(design: &Design, record: &Record) -> Vec<String> {
         ("count as skipped", skipped, found.degraded),
         ("count as uncharged", uncharged, found.perhaps_unpaid),
     ];
-    // After a fault, an attempt that nobody waited for may have stored a write by another route.
+    // After a fault, an attempt that nobody waited for may have stored a write that counts as
+    // unstored, by another route. So check that count only in a run without faults.
     let has_no_faults = record.commands.len() == 1;
     let exact = has_no_faults.then_some(("count as unstored", unstored, found.in_no_store));
     bounds

@@ -26,8 +26,8 @@ pub(super) fn set(design: &mut Design, item: Item, settings: &str) {
     }
 }
 
-/// Up to five services that share a few stores, by way of queues, caches, balancers and calls that
-/// only some requests make.
+/// Up to five services that share a few stores, by way of queues, caches, balancers, rate limiters
+/// and breakers.
 pub(super) fn design(seed: u64, balancers: Balancers) -> Design {
     let random = &mut Stream::derive(seed, Purpose::Chaos, 4);
     loop {

@@ -72,8 +72,9 @@ impl Annotations {
         self.added_questions.iter().any(|id| id == step)
     }
 
-    /// Whether a step's words fail to describe what plays next: its button's label is too short to
-    /// serve as a heading, or the playback may not answer its question.
+    /// Whether the page needs a generic heading while a step plays. It normally shows the button's
+    /// label, or promises the answer to the step's question. In an edited step the label may be a
+    /// single word, or the playback may not answer the question.
     pub fn is_unannounced(&self, step: &str) -> bool {
         self.unannounced.iter().any(|id| id == step)
     }

@@ -281,7 +281,8 @@ impl Editor {
         }
     }
 
-    /// Notes that the changes are meant for the original as it is now.
+    /// Records that the open form's changes are meant for the current original, so that they are no
+    /// longer reported as outdated.
     pub fn keep_changes(&mut self) {
         let fingerprint = self.original.fingerprint(&self.selected);
         self.change_entry(None, |entry| entry.original = Some(fingerprint));

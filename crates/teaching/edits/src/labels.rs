@@ -112,8 +112,8 @@ impl<'a> Rewording<'a> {
         self.template(&mut goal.won);
         for ((_, verdict), credit) in goal.lost.iter_mut().zip(&mut terms.credits) {
             match credit {
-                // A verdict that gives credit is shown as a heading and advice, so reword those two
-                // instead.
+                // A verdict that credits partial progress is shown as a separate heading and
+                // advice, so reword those two instead.
                 Some(credit) => self.templates([&mut credit.heading, &mut credit.advice]),
                 None => self.template(verdict),
             }

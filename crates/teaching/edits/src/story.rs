@@ -57,7 +57,8 @@ impl Original {
         let (general_notes, step_notes) = split_notes(&lesson.notes, lesson.steps.len());
         let about = edits.about.get_or_insert_default();
         about.subtitle = non_empty(lesson.subtitle.clone());
-        // A folder needs an introduction, so the promise stands in for a missing one.
+        // A lesson folder needs an introduction, so a story without one is exported with the
+        // lesson's one-sentence `promise` in its place. Do not import that as the author's own.
         about.introduction =
             non_empty(blocks(&lesson.intro)).filter(|text| *text != lesson.promise);
         about.notes = non_empty(blocks(&general_notes));
@@ -101,7 +102,8 @@ fn split_notes(notes: &[Block], steps: usize) -> (Vec<Block>, Vec<Vec<Block>>) {
 }
 
 fn wording_of(step: &Step) -> StepWording {
-    // In a folder, this heading would make the next paragraph the question's feedback.
+    // In a lesson folder, a "Feedback" heading marks the next paragraph as the question's feedback,
+    // so turn any such heading in the author's text into a plain paragraph.
     let why = step.why.iter().map(|block| match block {
         Block::Heading(text) if plain(text) == FEEDBACK => Block::Paragraph(text.clone()),
         block => block.clone(),
@@ -141,7 +143,8 @@ impl Edited {
         }
     }
 
-    /// The parts of a story that its lesson folder does not hold, in words.
+    /// Names, for the user, the parts of this story that are lost when it is exported as a lesson
+    /// folder.
     pub fn left_out_of_folder(&self) -> Vec<&'static str> {
         let has_parts = |step: &Step| plain(&step.say).contains(PART_BREAK);
         let parts = [

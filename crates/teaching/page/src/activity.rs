@@ -25,8 +25,9 @@ pub trait Activity: Any {
     /// [guest](crate::opening::Opening::guest), which controls the stage for the whole visit.
     fn take_over(&mut self, _page: &mut LessonState) {}
 
-    /// The placement of a page that has this activity as its guest. The default means that no URL
-    /// can hold the run, which the guest records itself.
+    /// How a page with this activity as its guest relates to the address bar. The default,
+    /// `Placement::Guest`, means that no URL can hold the run, and that the guest records it
+    /// itself.
     fn placement(&self) -> Placement {
         Placement::Guest
     }
@@ -119,7 +120,8 @@ impl ActivitySlot {
         self.awaits_choice
     }
 
-    /// The decision on the screen, or each of the settings, as a question for the room.
+    /// The questions that a class can vote on: the current decision, diagnosis or practice problem,
+    /// or one for each setting of a tuning goal.
     pub(crate) fn questions(&self) -> &[Subject] {
         &self.questions
     }
@@ -186,8 +188,9 @@ impl LessonState {
                 self.install(activity);
                 Message::Changed
             }
-            // A learner may look around before starting. Load the console for them, since it has
-            // the runbook and the logs that the briefing lacks.
+            // During an incident's briefing, the learner may ask for a panel or a node's details.
+            // Load the console to answer that, since it has the runbook and the logs that the
+            // briefing lacks.
             _ if self.activity.is_briefing && briefing::is_withheld(&message, false) => {
                 self.load_activity();
                 Message::Changed

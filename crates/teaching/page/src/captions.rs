@@ -23,7 +23,8 @@ pub(crate) struct Captioning {
 }
 
 impl LessonState {
-    /// Whether a step is playing, or a lead-in that has no words of its own.
+    /// Whether captions are needed: a step is playing, or the lead-in (which plays as the page
+    /// opens) is playing and has no narration of its own.
     fn wants_captions(&self) -> bool {
         let opening = self.opening_text();
         self.playing_step().is_some() || opening.is_some_and(|text| text.set_up.is_empty())

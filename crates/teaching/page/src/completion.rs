@@ -94,7 +94,8 @@ impl Completion<'_> {
     /// The index of the step to go back to, if the learner got here without finishing.
     pub fn skipped_step(&self) -> Option<usize> {
         let progress = self.journey.progress.of(&self.lesson.slug);
-        // The closing step is done by arriving from the one before it.
+        // The last main step is marked done when the learner arrives from the one before it, so the
+        // latest step to go back to is the last but one.
         let latest = self.main_steps().checked_sub(2)?;
         let mut steps = self.lesson.steps[..latest].iter();
         let first = steps.position(|step| !progress.is_done(&step.id));

@@ -61,7 +61,8 @@ pub enum Effect {
     SavePinnedPanel(Option<Panel>),
     /// Remembers whether a lesson's tools are in sight.
     SaveShowsTools(bool),
-    /// Remembers which step's vote is on the screen, so that a reload does not go on past its result.
+    /// Remembers which step's vote is on the screen, so that a reload returns to the vote's result
+    /// instead of skipping it.
     SaveVote(Option<String>),
     /// Records the run's program as a tape.
     Record,
@@ -140,7 +141,7 @@ pub enum Region {
     Header,
     /// The heading above the stage.
     Heading,
-    /// The open panel, for which the header makes room in a low window.
+    /// The open panel. In a short window, the header scrolls out of view to make room for it.
     Panel,
     /// The stage.
     Stage,
@@ -168,7 +169,8 @@ pub enum Timer {
     Question,
     /// Runs while a press of the main button could still be a late one meant for *Skip ahead*.
     LatePress,
-    /// Delays the chart of votes, which then covers the run that answered the question.
+    /// Delays the chart of votes, so that the class can first see the run that answered the
+    /// question, which the chart covers.
     Vote,
     /// Triggers a goal's next automatic action, or the studio's next slice of work.
     Goal,

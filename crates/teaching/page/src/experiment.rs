@@ -24,8 +24,8 @@ pub use step_slider::StepControl;
 pub struct Report {
     /// The words for the latest complete result; none before the first.
     pub sentence: Option<Sentence>,
-    /// The period that the result covers, given when a lesson's picture shows an earlier moment and
-    /// no results.
+    /// A note on the period that the result covers. It is given when a lesson's stage shows only
+    /// the mechanism, at a time before the end of that period.
     pub scope: Option<String>,
     /// While a newer one is being computed, the share that is done, from 0 to 1.
     pub progress: Option<f64>,
@@ -39,8 +39,9 @@ pub(crate) struct Experiment {
     pending: Option<ChangeOrigin>,
     /// The setting that was changed last, unless something else has changed since.
     last_setting: Option<(Key, Panes, Value)>,
-    /// A step's index and the outcome of its unchanged run. It is saved before a change, because a
-    /// run with a program could not be recorded again for the comparison.
+    /// A step's index and the outcome of its unchanged run, to use as the baseline. It is saved
+    /// before the reader's change, because a run with a program needs a recording, and cannot be
+    /// recorded again just for the comparison.
     lesson_run: Option<(usize, Outcome)>,
     /// Whether the playground loops over the same interval, so that its result stays the same.
     repeats: bool,
@@ -391,7 +392,8 @@ impl LessonState {
         self.playback.outlook.restart();
     }
 
-    /// Plays the run that answers a question, beside the one without its change.
+    /// Plays the run that answers one of the playground's questions. The baseline is the same run
+    /// without the change that the question asks about.
     pub(crate) fn ask(&mut self, question: &'static Question) {
         let [before, after] = question.runs(self.session().system());
         self.start_scenario(&after);

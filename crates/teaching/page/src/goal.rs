@@ -184,8 +184,8 @@ impl Activity for LessonGoals {
 
 /// Takes the pending entry (how the page reached this step), once the step's goal may begin.
 pub(crate) fn take_due_entry(page: &mut LessonState) -> Option<Entry> {
-    // Wait for the step's own run to be recorded: it has a ready-made tape, which would not be
-    // found for the goal's shorter run.
+    // Wait until the step's own run has its tape. The site has a pre-recorded tape for that run,
+    // but the goal shortens the run, after which the tape would not be found.
     let is_ready = !page.is_leading_in() && !page.session().needs_recording();
     // A vote's result keeps the stage until the speaker goes on.
     let shows_vote_result = page.walkthrough.shows_bars(page.session());

@@ -22,8 +22,8 @@ pub use benchmarks::{Benchmark, Recorder};
 pub use evidence::{Evidence, EvidenceTab, EvidenceView};
 pub use outcome::ActionOutcome;
 
-/// After an action, enough of the run to play for this long is recorded first, and the rest while
-/// that plays.
+/// After an action, playback starts once enough of the run has been recorded to play for this much
+/// real time. The rest is recorded while that plays.
 const RECORDING_LEAD: Span = Span::from_millis(400);
 
 /// Whose response a report describes.
@@ -99,7 +99,8 @@ impl IncidentConsole {
         &self.incident
     }
 
-    /// The run on the stage, as it was when it was last recorded.
+    /// The incident's monitoring data (charts, timeline and logs) for the run on the stage, as of
+    /// that run's last recording.
     pub fn shift(&self) -> Option<&Shift> {
         self.shift.as_ref()
     }
@@ -210,7 +211,8 @@ impl IncidentConsole {
                     self.evidence.choose(Evidence::Tab(EvidenceTab::Nodes));
                 }
             }
-            // A failed recording asks for the editor to explain it, and the console has none.
+            // When a program cannot be recorded, a lesson opens the editor to show why. The console
+            // has no editor, so show the reason as an error message.
             Message::Intent(Intent::ProgramFailed) => {
                 let why = format!("The simulation has stopped. {}", page.status.announcement());
                 page.status.refuse(why);
@@ -284,7 +286,8 @@ impl Activity for IncidentConsole {
         if step != self.step {
             self.step = step;
             self.evidence.begin_step();
-            // The alert and the post-mortem both begin at the top.
+            // A new step's content, such as the alert or the post-mortem, begins at the top of the
+            // page, so scroll there.
             page.emit(Effect::Reveal(Region::Header));
         }
         self.mark_stage(page);

@@ -94,7 +94,8 @@ pub enum Intent {
         node: Selected,
         /// Its time, in nanoseconds.
         at: u64,
-        /// The last trace entry of its event; none for the whole instant.
+        /// The last trace entry of the event in which the call ran; none to include every event at
+        /// that instant.
         entry: Option<u64>,
     },
     /// A program could not be run, and the editor says why.

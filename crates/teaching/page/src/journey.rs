@@ -24,9 +24,9 @@ pub struct Journey<'a> {
     pub choice: String,
 }
 
-/// Steps, as (lesson, step id), that an earlier release had after the lesson's current closing
-/// step. A learner who stopped between the two has not seen the moved step, so it is still
-/// required.
+/// Steps, as (lesson, step id), that now come before their lesson's closing step but came after it
+/// in an earlier release. Progress saved by that release can include the closing step without the
+/// moved one, so the moved step is checked separately.
 const MOVED_EARLIER: [(&str, &str); 1] = [("01-nodes", "after-all")];
 
 /// The index of the first required step that is not done: an exercise, or one in `MOVED_EARLIER`.

@@ -36,7 +36,8 @@ pub struct LinkContents {
 pub fn read(address: &Address, lesson: &Lesson) -> Result<LinkContents, LinkError> {
     let mut run = address.saved(&|slug| (slug == lesson.slug).then(|| lesson.opening.clone()))?;
     if let Some(saved) = &mut run {
-        // A playground's run names no lesson, but the session finds its lesson by that slug.
+        // The session looks up its lesson by the run's slug, which a playground's saved run leaves
+        // empty, so fill it in.
         saved.run.lesson.clone_from(&lesson.slug);
     }
     let steps = address.saved_story()?.unwrap_or_default().steps.into_iter();
@@ -61,7 +62,8 @@ pub fn read(address: &Address, lesson: &Lesson) -> Result<LinkContents, LinkErro
     })
 }
 
-/// The saved run that a link's run is to be checked against, now that a session has opened it.
+/// The run that a session has just opened from a link, paired with the link's fingerprint so that
+/// its replay can be checked. `None` if the link has no fingerprint and does not predate them.
 pub fn expectation(
     session: &Session,
     fingerprint: Option<u64>,

@@ -145,7 +145,8 @@ impl LessonState {
         } else if self.shows_other_run() {
             "Your own experiment"
         } else if is_task && self.walkthrough.shows_bars(session) {
-            // The step's heading sets a task, which begins after the vote.
+            // The step's own heading sets a task, which must wait until the vote's result has been
+            // closed.
             "The result of the vote"
         } else if self.exercise.summary(session).is_some()
             || self.has_replaced_example()
@@ -153,7 +154,8 @@ impl LessonState {
         {
             "Your program in the lesson\u{2019}s run"
         } else if self.is_leading_in() && session.lead_in().is_some() {
-            // The step's heading states an outcome, which is not on the stage yet.
+            // The step's own heading states an outcome that the lead-in has not reached yet, so
+            // show the lesson's subtitle or title.
             crate::interim::lead_in_heading(lesson)
         } else {
             step.map_or("", |step| self.heading_of(step))
@@ -243,7 +245,8 @@ impl LessonState {
         if let Some(graded) = self.exercise.graded(self.session()) {
             return Some(Preface::GradedTest(&graded.feedback));
         }
-        // An exercise stays in view whatever is on the stage, so say when the two differ.
+        // An exercise's text stays in view even after the reader has changed the run, so say when
+        // the stage shows a different run.
         if self.shows_other_run() {
             return Some(Preface::Mismatch(OTHER_RUN_NOTICE));
         }
@@ -346,7 +349,8 @@ impl LessonState {
             && !self.content.is_playground()
             && lesson.steps.iter().all(|step| !step.by_code)
             && !session.asked_nothing();
-        // A step that is playing may have loaded the next example.
+        // Do not report a mismatch while a step plays, since it may already have loaded the next
+        // step's program.
         (!example.is_empty() || replaces_built_in)
             && !self.content.is_story()
             && !self.walkthrough.is_playing()
@@ -394,7 +398,8 @@ impl LessonState {
         });
         let entry = |(index, step): (usize, &Step)| {
             let is_goal = self.content.has_goal(&step.id);
-            // The heading after a question states its answer.
+            // The heading of the step after a question states its answer, so hide it until the
+            // question has been answered.
             let is_spoiler = index > current
                 && !steps[index - 1].options.is_empty()
                 && !is_goal

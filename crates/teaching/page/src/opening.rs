@@ -41,7 +41,7 @@ pub struct Extras {
     pub sliders: Vec<StepSlider>,
     /// The captions that its author wrote.
     pub captions: Vec<StepCaptions>,
-    /// The code of the link, if it is somebody's edited copy.
+    /// The encoded edits from the link, if the lesson is somebody's edited copy.
     #[serde(skip)]
     pub copy: Option<String>,
     /// The original's steps that an edited copy skips, each with the kept step whose completion
@@ -72,7 +72,7 @@ pub struct Opening {
     /// The reader has had time to read the result in the still image, which a lead-in would hide
     /// again.
     pub has_read_still: bool,
-    /// Presenter mode lasts from one lesson to the next.
+    /// Whether presenter mode is on already, since it carries over from one lesson to the next.
     pub is_presenting: bool,
     /// Whether the reader last left a lesson's tools visible.
     pub shows_tools: bool,

@@ -1,7 +1,8 @@
 //! The panels that the column beside the stage shows, one at a time.
 //!
-//! A new panel is usually a [`Tab`], because [`Tab::ALL`] gives it a button everywhere. A [`Panel`]
-//! needs one in `src/lesson_page/column.rs`. Hot-keys are in [`crate::keys`].
+//! Prefer to add a new panel as a [`Tab`], because every entry of [`Tab::ALL`] gets its buttons
+//! automatically. A new [`Panel`] needs a button added in `src/lesson_page/column.rs`. Hot-keys are
+//! in [`crate::keys`].
 
 use faultline_view::arrangement::has_room_for_both;
 use faultline_view::display::Size;
@@ -85,8 +86,9 @@ impl Panel {
     }
 }
 
-/// Whether a stage beside the settings shows the cluster and the results together. It may be
-/// narrower than usual, so that a change and its result are both in view on a small laptop.
+/// Whether the stage has room for both the cluster and the results while the settings are open
+/// beside it. A narrower stage than usual is accepted, so that a change and its result are both in
+/// view on a small laptop.
 pub fn leaves_room_for_both(stage: Size) -> bool {
     const WIDTH_ALLOWANCE: f32 = 185.0;
     has_room_for_both(Size::new(stage.width + WIDTH_ALLOWANCE, stage.height))

@@ -187,7 +187,8 @@ impl Playback {
     pub(crate) fn look_ahead(&mut self, end: Time, summarise: Option<Summarise>) {
         self.outlook.set_summarise(summarise);
         self.outlook.set_end(end);
-        // A paused stage has no other reason to ask for a frame.
+        // The computation advances only in animation frames, and a paused stage requests none, so
+        // ask for a repaint to start it.
         self.needs_paint |= self.is_computing() && !self.is_busy();
     }
 
@@ -400,7 +401,8 @@ impl Playback {
         self.motion.last_frame_ms
     }
 
-    /// Keeps the time since the last frame from counting, because nothing could be shown in it.
+    /// Makes the time since the last frame not count as playing time. It is for gaps during which
+    /// nothing could be shown.
     pub fn skip_gap(&mut self) {
         self.motion.last_frame_ms = None;
     }

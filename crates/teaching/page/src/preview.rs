@@ -126,13 +126,15 @@ impl LessonState {
         let moment = self.lesson().moment(session.step_index());
         let is_at_moment = self.is_narrated() && session.now().as_nanos() == moment.at;
         let mut shown = view.shown(&self.playback);
-        // Capture the step's own view, because a narrow window shows only half of what a projector
-        // would.
+        // Unless the instructor has chosen another view, capture the one that the step specifies. A
+        // narrow editor window may show only the cluster or the results, where a projector would
+        // show both.
         if !view.differs_from_step(&self.playback) && !self.content.is_playground() {
             shown = session.staging().view;
         }
         let mut run = session.titled_run();
-        // An added step runs each student's own program there, and must not carry the solution.
+        // After an exercise, the preview runs its solution. A step added there should run each
+        // student's own program, so do not capture the solution.
         if self.content.is_preview() && self.expected_solution() == Some(&run.code) {
             run.code.clone_from(&moment.code);
         }

@@ -16,7 +16,8 @@ pub use setting::{Change, Key, Setting, value_label};
 pub(crate) use timeline::is_opening_setting;
 pub use timeline::{failed_commands, later_commands};
 
-/// How many parameters the tab opens on, counting one that is compared once for each run.
+/// How many parameters the tab shows before the rest are folded away. One that differs between the
+/// runs is shown for each run, and counts that many times.
 const MAIN_PARAM_COUNT: usize = 5;
 /// The fewest shared parameters that stay visible, however many differ between the runs.
 const MIN_SHARED_PARAMS: usize = 2;
@@ -116,8 +117,9 @@ fn params(
     };
     let specs = || system.params.iter().filter(|spec| !spec.is_design());
     let find = |name: &&str| specs().find(|spec| spec.name == *name);
-    // Offer only the listed parameters in two cases. A protocol's others may just set up its lesson
-    // or reveal an incident's cause, and an exercise's program is written for one workload.
+    // Offer only the lesson's listed parameters in two cases. If it has its own protocol, the other
+    // parameters may only set the lesson up, or may reveal an incident's cause. If it is an
+    // exercise, the learner's program is written for one workload.
     let offers_all = lesson.is_none_or(|lesson| !lesson.has_protocol && !lesson.is_written());
     let is_other =
         |spec: &&ParamSpec| !names.contains(&spec.name) && (offers_all || compared.contains(spec));

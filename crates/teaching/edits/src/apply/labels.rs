@@ -14,7 +14,8 @@ use crate::file::Edits;
 use crate::problem::{Problem, Severity};
 
 impl Edits {
-    /// Applies the changes to the goals that were read for a lesson that has its edits already.
+    /// Applies the changes to a lesson's goals, which are read separately from it. `lesson` must
+    /// already have had the edits applied.
     pub fn reword_goals(&self, lesson: &Lesson, goals: &mut Vec<Goal>) {
         reword_goals(self, lesson, goals, &mut Vec::new());
     }
@@ -69,7 +70,8 @@ pub(super) fn reword_incident(
         Texts::at(edits, Place::Step(last.id.clone()), problems)
             .labels(|rewording| rewording.post_mortem(incident));
     }
-    // The timeline names each action as its card does.
+    // The incident's timeline names each action by the label of its button in the response goal, so
+    // copy those labels again now that they may have been reworded.
     let response = goals.iter().find(|goal| goal.id == incident.response);
     if let Some(Terms::Break(terms)) = response.map(|goal| &goal.terms) {
         let cards = terms.rules.iter().filter_map(|rule| rule.button());

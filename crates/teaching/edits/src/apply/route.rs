@@ -48,9 +48,9 @@ pub(super) struct Route<'a> {
 }
 
 impl Route<'_> {
-    /// An action that leaves the run exactly at the destination, so that the commands of any
-    /// skipped steps still happen. It plays whatever part of the transition belongs to the
-    /// destination's run.
+    /// An action that leaves the run exactly at `to`, so that the commands of any skipped steps
+    /// still happen. It plays from a starting point that leads to `to` within the same run, or
+    /// jumps straight to `to` if there is none.
     pub fn action(&self) -> Action {
         let originals = || self.from_step.into_iter().chain(self.step_before_to);
         let covers_route =

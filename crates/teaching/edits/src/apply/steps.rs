@@ -25,7 +25,8 @@ struct CopyStep {
     moment: Run,
     /// Its index in the original; none if it was added.
     original_index: Option<usize>,
-    /// The index of the original step that begins at its moment, or would follow the last one.
+    /// The index of the original step whose starting run it shows, or the number of steps for the
+    /// run at the lesson's end. None if it shows a run of its own.
     slot: Option<usize>,
 }
 
@@ -159,7 +160,8 @@ impl Builder<'_> {
         let lesson = &material.lesson;
         let step = &material.lesson.steps[index];
         self.unrevealed.extend(step.staging.reveal.iter().cloned());
-        // The exercise's button runs the learner's program, so it cannot lead anywhere else.
+        // An exercise's button runs the learner's program, and cannot be redirected to a later
+        // step's run. If the skipped step follows an exercise, add a plain step to show the result.
         let is_result = self
             .copy_steps
             .last()
@@ -439,7 +441,9 @@ impl Builder<'_> {
             let step = &mut self.copy_steps[index].step;
             let has_button = action.is_some() && step.options.is_empty();
             let mut action = action.unwrap_or_default();
-            // The checks would advance the reader before the stage is where the next step needs it.
+            // A step's checks advance the reader as soon as they hold. They were written for the
+            // original action, so with another they could fire before the run has reached the next
+            // step.
             if action != step.action && !step.by_code {
                 step.checks.clear();
             }
@@ -464,7 +468,8 @@ impl Builder<'_> {
         {
             let former = std::mem::replace(&mut lesson.opening, first.moment.clone());
             lesson.reference.get_or_insert(former);
-            // The lead-in to the original's first step may give this one away.
+            // The lead-in, which plays as the page opens, was chosen for the original's first step.
+            // It could give away the new first step's answer, so turn it off.
             lesson.lead_in = Span::ZERO.to_string();
             lesson.lead_in_until = String::new();
         }

@@ -58,7 +58,7 @@ impl<'a> Texts<'a> {
         self.check_plain(field, std::slice::from_mut(target));
     }
 
-    /// Sets the direction of the entry's texts without formatting, and warns of any markup in them.
+    /// Marks the writing direction of the entry's plain texts, and warns of any markup in them.
     fn check_plain(&mut self, field: Field, texts: &mut [String]) {
         if self.entry.is_some_and(|entry| entry.has(field)) {
             self.warn(
@@ -75,7 +75,8 @@ impl<'a> Texts<'a> {
         }
     }
 
-    /// Sets the direction of the entry's Markdown, and warns of markup that has remained in it.
+    /// Marks the writing direction of the entry's Markdown, and warns of markup that was not parsed
+    /// and so would be shown as typed.
     fn check_prose(&mut self, field: Field, blocks: Vec<Block>) -> Vec<Block> {
         let Some(source) = self.entry.and_then(|entry| entry.get(field)) else {
             return blocks;

@@ -146,7 +146,8 @@ impl Editor {
         }
     }
 
-    /// The words that the original marks in the open form's step, which are known to be on its stage.
+    /// The bold phrases in the original narration of the open form's step. The stage highlights
+    /// these, and they are known to match something on it.
     pub fn original_marks(&self) -> Vec<String> {
         let step = self
             .selected

@@ -15,7 +15,7 @@ use crate::moment::Moment;
 pub struct Capture {
     /// The run with its cursor, and the step that the page is at.
     pub run: Run,
-    /// Whether it is still the moment that this step describes.
+    /// Whether the run and its cursor are still those that the page's step describes.
     pub is_untouched: bool,
     /// The view.
     pub view: Shown,
@@ -124,7 +124,8 @@ impl Editor {
         let mut edits = self.edits.clone();
         let old_default = self.default_program(edits.entry_mut(&self.selected));
         self.arrange(&mut edits.steps, &steps);
-        // The step keeps its program, although the lesson may run another one there.
+        // A step stores its program only if it differs from the lesson's at that position. The
+        // lesson may run another program at the new position, so compare them again.
         let entry = edits.entry_mut(&self.selected);
         let new_default = self.default_program(entry);
         if let Some(moment) = &mut entry.run {

@@ -115,7 +115,8 @@ impl ActiveBrief {
         page.emit(Effect::Focus(Control::Page));
         let mut studio = Studio::for_brief(page.session(), storage, Rc::clone(&brief));
         studio.take_over(page);
-        // A link to an earlier win takes the place of the design in progress.
+        // Opening a link to one of the learner's earlier wins replaces their design in progress, so
+        // keep that design for Undo.
         let displaced_draft = (draft != *work.draft_design()).then(|| Version {
             run: brief.run(&draft),
             author,

@@ -20,7 +20,8 @@ pub(super) struct Work {
     records: Rc<dyn Records>,
     storage: Rc<dyn Storage>,
     draft_design: Design,
-    /// The version that the next save replaces. It falls behind while the storage is full.
+    /// The design that was last loaded or saved, which the next save expects to replace. It falls
+    /// behind `draft_design` while the storage is full.
     saved: Design,
     wins: Vec<(Design, Score)>,
 }

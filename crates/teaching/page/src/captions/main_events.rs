@@ -44,7 +44,8 @@ pub(super) fn main_events(
     let answer = answer.map(str::to_lowercase);
     let mut candidates = Vec::<Candidate>::new();
     for (at, sentence) in events_between(lab, from, until, budget) {
-        // At one moment, commands come before what they cause.
+        // A command's event comes before the events that it causes at the same instant, so match
+        // each command to the first unmatched event at its time.
         let command = commands.iter().position(|command| command.at == at);
         let command = command.map(|index| commands.remove(index).text);
         // Skip latency commands, which lessons use only to arrange the timing of messages.

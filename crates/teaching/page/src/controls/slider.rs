@@ -51,8 +51,8 @@ impl Track {
     }
 }
 
-/// The stop that a key or a screen reader means by moving a slider from one position to another.
-/// However small the move, it reaches the next stop.
+/// The index of the stop to select when a key or a screen reader moves a slider from position
+/// `from` to `to`. However small the move, it reaches the next stop.
 pub fn stop_after_nudge(from: f64, to: f64) -> usize {
     let stop = if to > from {
         to.round().max(from.floor() + 1.0)

@@ -7,8 +7,8 @@ use faultline_systems::{ParamKind, Value};
 const ROUND_STOPS: [u64; 6] = [10, 15, 20, 30, 50, 70];
 /// Whole numbers up to this one step by 1.
 const MAX_UNIT_STEP_VALUE: u64 = 10;
-/// A range whose maximum is at most this steps by 1 throughout, since one more machine can break a
-/// budget.
+/// A range whose maximum is at most this steps by 1 throughout. It may be a count of machines,
+/// where a single extra one can put a design over its budget.
 const SHORT_RANGE_MAX: i64 = 24;
 
 /// The next value up or down; none at the end of the range, or for what is not a number.

@@ -74,7 +74,8 @@ pub struct ActiveGoal {
     practice_verdict: Option<Verdict>,
     /// The run to go back to after a puzzle.
     run_before: Option<Run>,
-    /// The run that the goal began with, kept until the checker has accepted it.
+    /// The run that the goal began with, kept until the checker has accepted it. If the checker
+    /// rejects it, it is reopened as an ordinary run.
     unchecked_run: Option<Run>,
     /// The address of the learner's solution from an earlier attempt.
     saved_solution: Option<String>,

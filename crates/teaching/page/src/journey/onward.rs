@@ -15,9 +15,9 @@ impl Journey<'_> {
         others.copied().find(|other| !self.is_finished(other))
     }
 
-    /// Once the learner's path is finished, another to take, with its next lesson. A path that goes
-    /// on with an optional lesson comes last, because not everybody programs. Otherwise, one that
-    /// stays in the same track comes first.
+    /// Once the learner's path is finished, another to take, with its next lesson. A path whose
+    /// next lesson is optional is chosen last, because such lessons may need programming, which not
+    /// everybody can do. Otherwise, one whose next lesson is in the same track is preferred.
     pub fn next_path(&self, outline: &Outline) -> Option<(&'static Path, &'static Lesson)> {
         let finished = self.path().filter(|path| self.has_finished(path))?;
         let track = &self.course.lesson(finished.lessons.last()?)?.track;

@@ -35,7 +35,7 @@ pub fn on_latin_keys(name: String, code: &str) -> String {
 pub struct Mode {
     /// Single letters, digits and signs act as hot-keys.
     pub has_letters: bool,
-    /// A vote is on the screen, so digits open no panels.
+    /// A vote is on the screen, so digits count raised hands instead of opening panels.
     pub has_vote: bool,
     /// Keys may come from a remote control.
     pub has_remote: bool,

@@ -1,9 +1,9 @@
 //! Positions marks at their times, without overlapping.
 
-/// The left edge of each mark in pixels. `fractions` are the marks' times as ascending fractions of the
-/// timeline, and `width` and `mark_width` are the widths of the timeline and of a mark. Marks that are
-/// too close are pushed apart, first to the right and then back from the end. If they do not all
-/// fit, they share the available width.
+/// The left edge of each mark in pixels. `fractions` are the marks' times as fractions of the
+/// timeline, and `width` and `mark_width` are the widths of the timeline and of a mark. Marks that
+/// are too close are pushed apart, first to the right and then back from the end. If they do not
+/// all fit, they share the available width.
 pub fn places(fractions: &[f64], width: f64, mark_width: f64) -> Vec<f64> {
     let width = width.max(mark_width);
     let gaps = fractions.len().saturating_sub(1).max(1) as f64;

@@ -97,7 +97,8 @@ impl Data {
         let mut times = Vec::new();
         let mut rows = Vec::new();
         for moment in table.rows().chunk_by(|row, next| row.at == next.at) {
-            // The last moment may lack panes while samples come in.
+            // While sampling is under way, the latest time may not yet have a row for every pane,
+            // so skip it.
             if moment.len() < panes {
                 continue;
             }
@@ -115,7 +116,7 @@ impl Data {
                 Tone::Series(line.tone),
                 points(&times, &rows, index),
             );
-            // A metric changes with an event, and holds until the next.
+            // A metric changes at an event and holds until the next, so draw it as steps.
             chart = chart.line(chart_line.steps().dashed(dash));
         }
         for command in session.commands() {

@@ -3,7 +3,8 @@
 use faultline_curriculum::caption::Caption;
 use faultline_sim::{Span, Time};
 
-/// The time to notice a caption, and to read each of its characters, as subtitles allow.
+/// The time allowed to notice a caption, and to read each of its characters. The rates are those of
+/// subtitles.
 const NOTICE_MS: f64 = 400.0;
 const MS_PER_CHARACTER: f64 = 50.0;
 

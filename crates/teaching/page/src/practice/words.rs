@@ -11,9 +11,10 @@ pub struct Feedback<'a> {
     pub is_right: Option<bool>,
     /// Such as "Not quite: 7 pass."
     pub verdict: String,
-    /// The usual mistake that gives the learner's answer, if there is one.
+    /// The feedback on the common mistake that leads to the learner's answer, if there is one.
     pub mistake: Option<&'a str>,
-    /// The working: the words before its highlight, the highlight, and the rest.
+    /// The worked solution, split into the text before its highlighted phrase, that phrase, and the
+    /// rest.
     pub working: [&'a str; 3],
     /// A sentence on the learner's progress.
     pub progress: Option<&'static str>,

@@ -43,7 +43,7 @@ pub struct Evidence {
     pub view: Option<Shown>,
     /// The names to highlight on the stage.
     pub marks: Vec<String>,
-    /// Whether it names a node, whose state is then worth seeing.
+    /// Whether the evidence names a node, in which case that node's state is worth showing.
     pub has_node: bool,
     /// All of the evidence, in JSON as the engine wrote it, for the debugger.
     pub json: String,

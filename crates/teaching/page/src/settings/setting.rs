@@ -291,7 +291,8 @@ impl Setting {
     }
 
     fn finish_change(&self, change: Change) -> Box<Change> {
-        // An upcoming change to the same value would become redundant.
+        // If the timeline later changes the setting to this same value, that command would become
+        // redundant, so replace the changes up to and including it.
         let repeated = self
             .upcoming
             .filter(|(_, next)| change.value.as_ref() == Ok(next));

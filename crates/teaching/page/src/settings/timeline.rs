@@ -19,8 +19,9 @@ pub(crate) fn is_opening_setting(session: &Session, command: &TimedCommand) -> b
             || text.starts_with(SIZE_COMMAND))
 }
 
-/// The id and words of each command after the cursor. A step's run may hold the events of later
-/// steps, which would otherwise spoil an experiment unseen.
+/// The id and description of each command after the cursor. A step's run may already hold the
+/// commands of later steps. Unless they are listed, they would affect an experiment's result
+/// without the reader knowing.
 pub fn later_commands(session: &Session) -> Vec<(u64, String)> {
     let commands = session.commands().into_iter();
     commands

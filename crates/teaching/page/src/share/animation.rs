@@ -135,7 +135,8 @@ fn start_of_step(session: &Session) -> Option<(Time, Option<f64>)> {
     let lesson = session.lesson()?;
     let now = session.now();
     let index = session.step_index();
-    // A goal has a run of its own, which is replayed from its beginning.
+    // A goal that is not one of the lesson's steps has a run of its own, so return `None`, which
+    // replays it from its beginning.
     session
         .current_step()
         .filter(|step| step.id == session.step_id())?;

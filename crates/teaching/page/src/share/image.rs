@@ -84,7 +84,7 @@ impl Subject {
             sheet.cluster(&session.view(pane), title(session, pane), rect, focus);
             sheet.results(&views, &layout.results, focus);
         } else if shown == Shown::Mechanism {
-            // Clusters share the width as results do.
+            // Borrow the layout of side-by-side results, to give each cluster a column.
             let columns = Arrangement::new(stage, Shown::Result, views.len(), false).results;
             for ((pane, view), rect) in self.panes(session).zip(&views).zip(columns) {
                 sheet.cluster(view, title(session, pane), rect, focus);

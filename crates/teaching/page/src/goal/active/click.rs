@@ -45,7 +45,7 @@ impl ActiveGoal {
         let is_repeat = self.direct_move.as_ref().is_some_and(|last| {
             last.subject == subject && (last.at == at || page.playback.is_playing())
         });
-        // While time runs, the board on the page lags behind the cursor.
+        // While time runs, `self.board` lags behind the cursor, so compute the offers afresh.
         let mut offers = self.play.board(page.session()).offers;
         offers.retain(|offer| offer.subject == subject);
         match &offers[..] {

@@ -135,7 +135,8 @@ impl ActiveGoal {
             Press::Play | Press::Forward | Press::Back | Press::Start | Press::End => {
                 self.stop_solution_playback(page);
                 self.close_menu(page);
-                // Looking ahead would give the next decision away.
+                // In a decision goal, swallow these playback keys, because looking ahead would give
+                // the next decision away.
                 return kind == Kind::Decide;
             }
             Press::Panel(panel) => return !panel.is_text(),
@@ -239,7 +240,8 @@ impl ActiveGoal {
         let is_stuck = match self.main_action(page) {
             MainAction::StopShowing => return RemoteAction::Hurry,
             MainAction::Choose => true,
-            // An attempt without a move could only be lost.
+            // A remote control cannot make moves, and running an attempt without one could only
+            // lose, so treat it as stuck.
             MainAction::Run(_) if self.is_untouched && !is_decision => true,
             _ => is_lost,
         };
@@ -292,7 +294,8 @@ impl ActiveGoal {
         // A setting replaces the run, so it need not wait for the checker.
         let is_setting = self.goal.kind() == Kind::Tune && matches!(input, Input::Move(_));
         if self.is_busy(page) && input != Input::Restart && !is_setting {
-            // A press of *Onward* must not overwrite a queued move, which it is meant to play out.
+            // `Input::Onward` must not overwrite a queued move: the learner pressed it to see that
+            // move's effect.
             if self.queued.is_none() || input != Input::Onward {
                 self.queued = Some(input);
             }

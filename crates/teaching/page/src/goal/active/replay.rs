@@ -1,5 +1,5 @@
-//! A test of settings is judged at once, but its verdict waits until the stage has played the run
-//! that it quotes.
+//! Delays a tuning goal's verdict. The test is judged at once, but the verdict is shown only after
+//! the stage has played the run that it quotes.
 
 use faultline_goals::{Board, Kind, Mark};
 use faultline_sim::Time;

@@ -24,7 +24,8 @@ impl ActiveGoal {
         }
     }
 
-    /// Whether the first move is on offer, so that the main button should not draw the eye.
+    /// Whether the learner can make a first move and has not yet done so. The main button is then
+    /// played down, so that they do not press it first.
     pub fn awaits_first_move(&self) -> bool {
         let board = &self.board;
         self.lacks_move(board)

@@ -118,7 +118,7 @@ fn params(
     let specs = || system.params.iter().filter(|spec| !spec.is_design());
     let find = |name: &&str| specs().find(|spec| spec.name == *name);
     // Offer only the lesson's listed parameters in two cases. If it has its own protocol, the other
-    // parameters may only set the lesson up, or may reveal an incident's cause. If it is an
+    // parameters may only set the lesson up, or may reveal an incident's cause. If it has an
     // exercise, the learner's program is written for one workload.
     let offers_all = lesson.is_none_or(|lesson| !lesson.has_protocol && !lesson.is_written());
     let is_other =

@@ -235,7 +235,8 @@ impl LessonState {
             .or(self.is_off_script().then_some(OFF_SCRIPT_NOTE))
             .or(self.exercise.summary(session));
         let mechanism = |size| {
-            // A goal changes what is drawn, so this needs the stage's focus rather than the step's.
+            // A goal changes which parts are hidden or highlighted, so use the playback's current
+            // focus rather than the step's.
             let view = session.view(self.stage_view.followed(session));
             let picture = svg::mechanism(&view, size, self.playback.focus(), &Theme::LIGHT);
             html::element("figure class=drawing", &picture)

@@ -24,7 +24,8 @@ pub(crate) use words::{stopped, with_full_stop};
 const MS_PER_WORD: f64 = 300.0;
 /// The silence after an announcement, and the interval between polls for news.
 const GAP_MS: f64 = 1_000.0;
-/// How long a change in mid-run gets to show in the headline figure.
+/// How long to wait after a mid-run change before reading out the headline figures, so that they
+/// show its effect.
 const EFFECT_DELAY_MS: f64 = 6_000.0;
 
 /// The state of the commentary: past announcements, and those that are still due.
@@ -201,7 +202,8 @@ impl LessonState {
         }
 
         if self.report_on_run().is_some() {
-            // The experiment's sentence reports the result of a change.
+            // An experiment announces the result of a change in its own sentence, so do not read
+            // out the headline figures too.
             self.speech.results_in_ms = None;
         }
         let speech = &mut self.speech;

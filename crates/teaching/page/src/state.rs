@@ -162,7 +162,8 @@ impl LessonState {
         self.lead_in != LeadIn::Over
     }
 
-    /// Whether a sweep's chart has the stage. It gives way whenever the reader turns to the run.
+    /// Whether the stage shows the step's sweep chart instead of the run. The run is shown again
+    /// whenever the reader plays it, changes it or opens a panel that needs it.
     pub fn shows_sweep(&self) -> bool {
         let is_playing = self.walkthrough.is_playing() || self.playback.is_playing();
         self.content.has_sweep(self.session().step_id())

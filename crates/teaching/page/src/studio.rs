@@ -53,8 +53,8 @@ use test::Test;
 pub use text::TextEditor;
 pub use zoom::Zoom;
 
-/// The time at which an unattended run stops, because every edit reruns everything before the
-/// cursor.
+/// The time after which the timeline stops extending itself. Every edit reruns everything before
+/// the cursor, so edits would get slower and slower in an endless run.
 const UNATTENDED_END: Time = Time::from_secs(120);
 
 /// The studio's state: the design on the stage, the selection, the results and the open tools.
@@ -135,8 +135,8 @@ impl Studio {
         studio
     }
 
-    /// Reuses the previous studio's board, because the browser measures it only when its size
-    /// changes.
+    /// Takes over the previous studio's board, which holds the stage's size. The browser reports
+    /// that size only when it changes, so a new board would not learn it.
     pub(crate) fn take_board_of(&mut self, predecessor: Self) {
         self.board = predecessor.board;
     }
@@ -252,7 +252,8 @@ impl Studio {
         (0..session.pane_count()).find(|pane| *pane != self.pane)
     }
 
-    /// Whether any pane but this one shows the design, which then has to stay in the list.
+    /// Whether a pane other than `pane` runs the current design. If so, an edit must be saved as a
+    /// new design, so that this one stays in the list of saved designs.
     fn is_shown_beside(&self, session: &Session, pane: usize) -> bool {
         let mut others = (0..session.pane_count()).filter(|other| *other != pane);
         others.any(|other| design_of(session.lab(other).values()) == self.design)
@@ -318,7 +319,8 @@ impl Studio {
             .as_mut()
             .is_none_or(|baseline| baseline.approach(lab.now()));
         let rows = results::rows(lab, self.reference(session).filter(|_| has_reference));
-        // While time runs, the baseline is often a slice behind, and its column must not flicker.
+        // While time runs, the baseline is often a slice behind the cursor. Keep the last rows
+        // while it is close, or its column would keep disappearing and coming back.
         if has_reference
             || !self
                 .baseline
@@ -391,7 +393,8 @@ impl Activity for Studio {
     }
 
     fn take_over(&mut self, page: &mut LessonState) {
-        // Some message is always in flight, so time would never run at its proper speed.
+        // Turn off slow motion, which applies while a quick message is in flight. In the studio one
+        // always is, so time would never run at its proper speed.
         page.playback.set_slow_motion(false);
         self.mark_stage(page);
     }

@@ -67,7 +67,8 @@ impl LessonState {
                 .main_part
                 .is_some_and(|main| main_steps_done(&progress, &lesson, main.steps) == main.steps);
         let has_finished = starts_over || progress.steps_done(&lesson) + 1 >= lesson.steps.len();
-        // A copy may have other options, so it neither takes nor saves predictions.
+        // An edited copy's questions may have different options from the original's, so it neither
+        // restores nor saves predictions.
         if !has_finished && lesson.story.is_none() && extras.copy.is_none() {
             walkthrough.guesses = progress.guesses;
         }

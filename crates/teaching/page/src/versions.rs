@@ -53,7 +53,8 @@ impl OtherVersion {
         let saved = if arrived_by.is_some() {
             others.next()
         } else {
-            // A file that was opened after the last edit may be the newer work.
+            // Warn of an unedited version that was opened from a file or a link after the last edit
+            // here, since it may be the newer work.
             let edited_ms = open?.changed_ms.max(versions[0].changed_ms);
             others.find(|other| !other.is_edited && other.changed_ms > edited_ms)
         }?;

@@ -62,7 +62,8 @@ pub struct Entry {
 pub struct Console {
     /// Stop following a long-running program after a while, even if no more lines are queued.
     detaches: bool,
-    /// Like `detaches`, but only for a script that its guide leaves running.
+    /// Like `detaches`, but only for a script that the guide leaves running in a terminal of its
+    /// own.
     detaches_background: bool,
     reader: Reader,
     entries: Vec<Entry>,
@@ -74,7 +75,8 @@ pub struct Console {
     open_outcomes: OpenOutcomes,
     /// The commands that stop the scripts that were left running.
     stop_commands: Vec<String>,
-    /// The screen of the visualiser that was left running.
+    /// Reads the output of the visualiser script that was left running, which is shown again after
+    /// later steps.
     visualiser: Option<Read>,
     /// The run on the stage is a script's finished experiment.
     has_experiment: bool,
@@ -144,15 +146,15 @@ impl Console {
         self.running.is_some() || !self.tasks.is_empty() || !self.queued_lines.is_empty()
     }
 
-    /// Whether time has to pass for the console to make progress. An experiment is staged at its
-    /// end.
+    /// Whether virtual time has to advance for the console to make progress. A script that runs an
+    /// experiment needs none, because its run is staged with the cursor already at the end.
     #[doc(hidden)]
     pub fn needs_time(&self) -> bool {
         let prints = self.running.as_ref().map(|running| &running.prints);
         self.is_busy() && !matches!(prints, Some(Activity::Prints(Prints::Experiment(..))))
     }
 
-    /// Returns the run that a script has staged, once.
+    /// If a script has replaced the run since the last call, returns what kind of run it staged.
     #[doc(hidden)]
     pub fn take_staged(&mut self) -> Option<Staged> {
         self.staged.take()

@@ -204,8 +204,9 @@ impl Figure {
     }
 }
 
-/// A list as SVG elements in light colours. The style sheet darkens them, except for letters of the
-/// class `on`, which stand on an area that is bright in the dark theme.
+/// A display list as SVG elements in the light theme's colours. The style sheet adapts them to the
+/// dark theme. Text on an area that is bright in the dark theme gets the class `on`, so that the
+/// style sheet can treat it differently.
 pub fn shapes(list: &DisplayList) -> String {
     let dark = &Theme::DARK;
     let mut texts = list

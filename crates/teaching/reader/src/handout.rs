@@ -106,8 +106,8 @@ fn pages(lesson: &Lesson, caption: &str, picture: &str, goals: &[String]) -> Str
     let is_task = |step: &Step| !step.options.is_empty() || goals.contains(&step.id);
     let first_question = lesson.steps.iter().position(is_task);
     for (index, step) in lesson.steps.iter().enumerate() {
-        // Later steps explain the answers to earlier ones, and so do the tasks that follow
-        // them. Of those steps, only the questions themselves are printed.
+        // The narration after the first question or goal explains earlier answers, even in steps
+        // that set a task. From there on, print only the questions and tasks themselves.
         let shows_narration = first_question.is_none_or(|first| index <= first);
         // Print a step's heading, which sets the scene, unless it would give away the outcome of
         // the previous task.

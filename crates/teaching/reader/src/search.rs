@@ -98,7 +98,8 @@ fn texts(
         texts.push((Field::Term, "programming (Python, code)".to_owned()));
     }
     texts.extend([&lesson.subtitle, &lesson.promise].map(|text| (Field::Summary, text.clone())));
-    // The recap comes first, since its sentences make sense alone.
+    // Of equally good matches the first becomes the excerpt, so put the recap first: its sentences
+    // make sense alone.
     let mut prose: Vec<String> = lesson
         .remember
         .iter()
@@ -265,7 +266,7 @@ impl Query {
                 (0..self.stems.len()).all(|index| self.passage_score(index, passage) > 0.0);
             rank(passage) + if has_all { 1e3 } else { 0.0 }
         };
-        // Of equal passages, `max_by` takes the last.
+        // Reverse the passages so that the first of equals wins, since `max_by` takes the last.
         let best = passages
             .iter()
             .rev()

@@ -53,7 +53,8 @@ pub struct Walkthrough {
     pub presenting: bool,
     /// The time at which the current step's action finishes playing, if it is playing.
     playing_to: Option<Time>,
-    /// The step whose button has led to the current one: its answer may be shown.
+    /// The index of the step that was just played to reach the current one, and whose answer may
+    /// therefore be shown.
     played: Option<usize>,
     /// The reader has gone to a step, and done nothing since.
     went_back: bool,
@@ -185,7 +186,8 @@ impl Walkthrough {
             .playing_to
             .take_if(|until| session.now() >= *until)
             .is_some();
-        // Before the lesson's first moment, its checks may hold by chance.
+        // Ignore the step's checks before the time at which the lesson opens, since they may hold
+        // by chance during the lead-in.
         let opening = session.lesson().map_or(0, |lesson| lesson.opening.at);
         let is_done = if self.is_off_script(session) {
             false

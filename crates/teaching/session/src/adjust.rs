@@ -115,7 +115,8 @@ impl Session {
     /// Looks ahead for commands that will do nothing.
     fn report_ineffective(&self, adjusted: &mut Adjusted) {
         if !self.code().is_empty() {
-            // A program's behaviour is unknown until it has been recorded again.
+            // A run with a program cannot be simulated ahead until it has been recorded again, so
+            // only flag the commands that name a message, which may no longer exist.
             for command in self.edits().commands {
                 if roles::names_message(&command.text) {
                     adjusted.add(Change::Uncertain(command));

@@ -117,7 +117,8 @@ impl Session {
         after.commands.splice(index..index, others);
         after.place(command.clone());
         after.check_limits()?;
-        // Other commands may depend on the old one.
+        // Build the whole edited run to validate it, since other commands may depend on the old
+        // one.
         self.setup.build(&self.run, &after.commands, 0)?;
         Ok((index, command))
     }
@@ -392,7 +393,8 @@ impl Session {
         let new = &target[first..];
         let backwards = old.iter().rev().zip(new.iter().rev());
         let mut last = backwards.take_while(same).count();
-        // A new command goes after all others at its time, so those must be placed again too.
+        // A newly placed command goes after all others at its time. To keep the order, shorten the
+        // common suffix until it has no command at or before the last new one's time.
         while let [.., placed_last] = &new[..new.len() - last]
             && last > 0
             && new[new.len() - last].at <= placed_last.at

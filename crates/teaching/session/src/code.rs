@@ -184,8 +184,8 @@ impl Session {
             && self.setup.tapes.iter().all(is_unused)
     }
 
-    /// A choice that would make the run call a program: the parameter, and the value's name and
-    /// label. None if there is no such choice.
+    /// A parameter value that would make the run call the learner's program: the parameter, and the
+    /// value's name and label. None if there is no such value.
     pub fn asking_choice(&self) -> Option<(&'static ParamSpec, (&'static str, &'static str))> {
         let info = self.setup.info;
         let values = self.values();
@@ -287,7 +287,8 @@ impl Session {
             .then_some(last_recording.until)
     }
 
-    /// Whether a run may end where its program fails. A goal needs the whole of its period.
+    /// Whether a run may end where its program fails. It may not while a goal confines the
+    /// timeline, because a goal needs the whole of its period.
     #[doc(hidden)]
     pub fn can_end_early(&self) -> bool {
         self.window.is_none()

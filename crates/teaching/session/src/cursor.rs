@@ -19,7 +19,8 @@ const DEFERRED_EVENTS: u64 = 2_000;
 impl Session {
     /// The cursor's time. During a long seek, the time of the pane that is furthest ahead.
     pub fn now(&self) -> Time {
-        // A fault or a link made during a deferred replay belongs where the user put the cursor.
+        // While a deferred seek is under way, report its target. A fault placed or a link made
+        // meanwhile belongs where the user put the cursor, not where the panes have got to.
         if let Some(seek_target) = self.seek_target.filter(|_| self.is_deferring()) {
             return seek_target;
         }

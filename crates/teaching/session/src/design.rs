@@ -40,7 +40,8 @@ impl Session {
         let mut run = self.edits();
         let cursor = self.target();
         run.set(panes, &[(DESIGN.to_owned(), design.to_owned())]);
-        // The limits apply to the normal form, which has no carriage returns.
+        // Normalise the run before checking its size, since the limits apply to the normal form, in
+        // which the design has no carriage returns.
         let mut run = run.with_fewest_params(self.system());
         let mut dropped = Vec::new();
         while let Err(error) = self.setup.build(&run, &run.commands, 0) {

@@ -15,7 +15,8 @@ impl Session {
         let mut run = self.recording_request(self.end());
         run.panes = vec![run.panes.swap_remove(pane)];
         let commands = &mut run.panes[0].commands;
-        // The studio's own commands are all faults too.
+        // Drop the faults. In the studio that means every command, since its own commands are all
+        // faults too.
         let has_design = self.lab(pane).info().takes_design();
         commands.retain(|(at, text)| !has_design && !TimedCommand::new(*at, text).is_fault());
         let last = Time::from_nanos(commands.last().map_or(0, |(at, _)| *at));

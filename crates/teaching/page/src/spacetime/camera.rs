@@ -2,7 +2,8 @@
 
 /// The shortest window, at the highest zoom.
 const MIN_WINDOW_NS: u64 = 20_000;
-/// How long something stays in sight while the window follows time.
+/// The real time for which an event stays in sight while the window follows the cursor. It sets the
+/// window's initial length.
 const VISIBLE_SECONDS: f64 = 6.0;
 /// The cursor's position in a window that follows it, from 0 to 1. This leaves room ahead for
 /// messages in flight.
@@ -16,7 +17,7 @@ pub struct Camera {
     from: u64,
     length: u64,
     follows: bool,
-    /// The cursor was in the window when it was last asked for.
+    /// Whether the cursor was inside the window at the last call of `window`.
     saw_cursor: bool,
 }
 

@@ -107,11 +107,12 @@ impl News {
             let is_first = known.map(|index| self.kinds.swap_remove(index)).is_none();
             self.kinds.push((kind.clone(), *at));
 
-            // Of several of one kind, only the last is still true.
+            // A later event makes an earlier one of the same kind out of date, so it replaces it.
             let is_same = |item: &Item| item.kind == kind && !item.is_command;
             let outdated = items.iter().position(is_same);
             let replaces = outdated.map(|index| items.remove(index)).is_some();
-            // At one moment, commands come before what they cause.
+            // Commands come before the events that they cause at the same instant, so if there are
+            // n commands at this time, its first n events are those commands.
             let earlier = events[age + 1..]
                 .iter()
                 .take_while(|(other, _)| other == at);

@@ -29,7 +29,8 @@ impl Line {
     }
 }
 
-/// Whether a point is on a node. A stroke from there is an attempt to move it, and cuts nothing.
+/// Whether a point is on a node. A stroke that starts there is taken as an attempt to drag the
+/// node, so it does not partition the network.
 pub fn is_on_node(list: &DisplayList, at: Point) -> bool {
     let mut nodes = list.targets().iter().filter(|target| is_node(target));
     nodes.any(|node| node.bounds.distance(at) <= 0.0)

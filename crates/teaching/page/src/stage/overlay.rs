@@ -15,7 +15,7 @@ const LINE_EXTENSION: f32 = 40.0;
 
 /// Marks what is selected.
 pub fn select(list: &mut DisplayList, kind: TargetKind, id: &str) {
-    // Yellow alone is too faint on white paper.
+    // Draw a dark outline under the yellow one, which alone is too faint on a white background.
     mark(list, kind, id, Stroke::new(Tone::Ink, 6.5));
     mark(list, kind, id, Stroke::new(Tone::Mark, 4.5));
 }

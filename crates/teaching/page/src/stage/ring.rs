@@ -20,7 +20,8 @@ pub fn towards(pointer: Point, center: Point) -> KeyMove {
     KeyMove::To(turn.rem_euclid(1.0))
 }
 
-/// The move for a key of the keyboard. Left and Right go on to other targets, as in any toolbar.
+/// The move for an arrow key. Only Up and Down move round the ring, because Left and Right move the
+/// focus to the stage's other targets, as in a toolbar.
 pub fn arrow_move(pressed: &str) -> Option<KeyMove> {
     match pressed {
         "ArrowUp" => Some(KeyMove::By(ARROW_STEP)),

@@ -38,7 +38,8 @@ impl Content {
         placement: Placement,
     ) -> Self {
         if placement == Placement::Embedded {
-            // An embedded stage has no room for a goal, or for a recap half-way.
+            // An embedded stage has no room for a goal or for the recap that ends the main part, so
+            // treat the lesson as one undivided series of steps.
             extras.goals.clear();
             extras.diagnosis = None;
             extras.main_part = None;

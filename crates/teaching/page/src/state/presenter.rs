@@ -38,8 +38,9 @@ impl Presenter {
         self.note
     }
 
-    /// Whether Escape has ended presenter mode. It matters because a remote control's start button
-    /// sends Escape and F5 alternately.
+    /// Whether Escape has ended presenter mode. A remote control's start button sends Escape and F5
+    /// alternately, so the Escape may have been unintended, and F5 should then resume presenting
+    /// instead of reloading the page.
     pub(crate) fn is_interrupted(&self) -> bool {
         self.is_interrupted
     }

@@ -68,8 +68,8 @@ impl SelectionState {
         }
     }
 
-    /// The panes in which to edit a command. One that exists in a single pane is edited there,
-    /// whichever pane the reader has chosen.
+    /// The panes in which to edit a command. For a command that exists in a single pane this is
+    /// `Panes::All`, so that the edit reaches it whichever pane the reader has chosen.
     pub(crate) fn target_of_command(&self, session: &Session, id: u64) -> Panes {
         match session.panes_of(id) {
             Some(Panes::Only(_)) => Panes::All,

@@ -67,7 +67,8 @@ impl Studio {
             self.add_remark(&remark);
         }
         if let Some(part) = added.map(Item::Part) {
-            // On a phone, the settings would cover the palette and much of what was added.
+            // Select the new part to open its settings, except on a phone, where they would cover
+            // the palette and much of what was added.
             self.selected = (!self.board.is_narrow()).then_some(part);
             self.last_selected = Some(part);
             if !self.rules.is_free()

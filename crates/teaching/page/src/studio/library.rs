@@ -36,8 +36,9 @@ pub struct Library {
     replaced_key: Option<String>,
     /// The keys of the designs that have been on the stage, and whether each is the reader's work.
     seen: BTreeMap<String, bool>,
-    /// Pairs of design keys that Undo may move between, each with whether the two are versions of
-    /// one design.
+    /// The pairs of design keys that have followed one another on the stage, and so that Undo may
+    /// move between. The value is true if one is an edit of the other, and false if they are
+    /// separate designs.
     transitions: BTreeMap<[String; 2], bool>,
     has_failed: bool,
     entries: Vec<Entry>,

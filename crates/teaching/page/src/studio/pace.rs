@@ -1,4 +1,5 @@
-//! Slowing down after a crash. At full speed, a failover is over before its sentence can be read.
+//! Slows playback down after a crash. At full speed, a failover is over before the sentence that
+//! explains it can be read.
 
 use std::ops::Range;
 

@@ -10,8 +10,9 @@ use super::{Edit, EditRules};
 /// How far from a connection a click still hits it, and how far a dropped part does.
 const MAX_CLICK_DISTANCE: f32 = 10.0;
 const MAX_DROP_DISTANCE: f32 = 40.0;
-/// The size below which the stage counts as a phone's. The picture then keeps this height and
-/// scrolls, or its layout would turn sideways when a sheet opens.
+/// The size below which the stage counts as a phone's. The picture is then laid out for at least
+/// this height, and scrolls. Otherwise opening a sheet of settings would shorten the stage, and the
+/// layout would turn sideways.
 const PHONE_SIZE: Size = Size::new(500.0, 290.0);
 /// A design with no more parts than this needs no zoom.
 const SMALL_DESIGN_MAX_PARTS: usize = 5;

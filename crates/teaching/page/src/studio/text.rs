@@ -172,7 +172,8 @@ impl TextEditor {
         if is_saved {
             applied.location.clear(self.storage.store());
         }
-        // The title may have gained a number, which the text lacks.
+        // Keep the reader's text as typed only if it still parses to the applied design. It does
+        // not if a number was added to the title to make it unique.
         if !self.main.is_edited && Design::parse(&applied.text).as_ref() == Ok(design) {
             self.main = Buffer {
                 text: applied.text,
@@ -181,8 +182,8 @@ impl TextEditor {
         }
     }
 
-    /// Discards the text and shows the design instead. An earlier draft stays hidden, or a second
-    /// click would discard that too.
+    /// Discards the text and shows the design instead. If the discarded text was covering an
+    /// unapplied draft, that draft stays hidden, so that a double click does not discard it too.
     pub(super) fn discard(&mut self, design: &Design) {
         self.take_shown().location.clear(self.storage.store());
         if self.main.is_edited {

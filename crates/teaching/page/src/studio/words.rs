@@ -31,7 +31,8 @@ pub fn choice_help(name: &str) -> Option<&'static str> {
 
 /// Such as "Instances set to 3".
 pub(super) fn setting_text(spec: &ParamSpec, value: Value) -> String {
-    // Such a label begins a sentence, which its value completes.
+    // A label with one of these endings is the start of a sentence that its value completes, so it
+    // needs no "set to".
     let connective = if [" when", " worker is", " calls", " disk every"]
         .iter()
         .any(|end| spec.label.ends_with(end))

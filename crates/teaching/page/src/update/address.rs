@@ -42,7 +42,8 @@ impl LessonState {
     /// have stopped for a while.
     pub(super) fn schedule_address(&mut self) {
         let commands = self.session().command_count();
-        // A playground never comes to rest, so a reload would lose its latest commands.
+        // While playing, the address is written only rarely. A playground plays endlessly, so write
+        // it promptly after a change to its commands, or a reload would lose that change.
         let is_edited = self.content.is_playground() && commands != self.scheduled_commands;
         let can_wait = self.playback.is_playing() && !is_edited;
         if self.content.placement() != Placement::Page || can_wait && self.is_address_due {

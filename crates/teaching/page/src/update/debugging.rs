@@ -30,7 +30,8 @@ impl LessonState {
         }
         self.stage_case(case);
         self.show_evidence();
-        // Presenter mode has no Play button, and Space would press the focused one instead.
+        // Presenter mode has no Play button, so the presenter plays the case with Space. Focus the
+        // page, or Space would press whichever button has the focus.
         if self.is_presenting() {
             self.emit(Effect::Focus(Control::Page));
         }

@@ -15,7 +15,7 @@ impl LessonState {
             || self.shows_protocol()
     }
 
-    /// Whether the editor is part of the scene, even if it is closed.
+    /// Whether the editor is on the page at all, even if it is closed.
     pub fn has_editor(&self) -> bool {
         self.lesson().shows_program() || self.editor.has_opened_protocol() || self.is_coding()
     }
@@ -89,7 +89,8 @@ impl LessonState {
     /// Shows a program's error. An editor that is in use shows it in place; otherwise the reader is
     /// left to open the editor.
     pub(super) fn show_program_error(&mut self) {
-        // The results of an unfinished run say little, and might look like a pass.
+        // Show the cluster of the pane whose program failed. The results of an unfinished run say
+        // little, and might look like a pass.
         if self.session().failed_at().is_some() {
             self.stage_view.watch();
             let mut panes = 0..self.session().pane_count();

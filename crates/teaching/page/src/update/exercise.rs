@@ -26,7 +26,8 @@ impl LessonState {
         } else if self.is_exercise() {
             self.panels.close_if(Panel::is_text);
             self.take_step(|session| session.run_step(code));
-            // With nothing to play, the step's picture stays while the program is recorded.
+            // If the run will not play past the time at which it opens, keep showing the step's own
+            // view while the program is recorded.
             if self.playback.playing_until() <= Some(self.session().opens_at()) {
                 self.stage_view.set_live(false);
             }

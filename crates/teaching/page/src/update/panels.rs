@@ -12,7 +12,8 @@ impl LessonState {
         if panel == Panel::Code && self.lesson().has_protocol {
             return self.toggle_protocol();
         }
-        // *Inspect*, in the stage's menu, never closes the panel.
+        // *Inspect* in the stage's menu arrives here as a toggle of *Faults*, but it must never
+        // close that panel.
         let inspects = self.selection.popover().is_some() && panel == Panel::Faults;
         self.close_popover();
         if self.panels.open() == Some(panel) && !inspects {

@@ -13,7 +13,8 @@ impl LessonState {
             has_letters,
             has_vote: self.counts_digits(),
             has_remote: self.is_presenting() || self.presenter.is_interrupted(),
-            // A practice problem is no lesson, but a remote control leads through its question.
+            // A practice problem counts as a playground, but it has a question, which a remote
+            // control's arrows can step through.
             has_steps: self.is_presenting()
                 && (!self.content.is_playground() || !self.activity.questions().is_empty()),
         }

@@ -79,7 +79,7 @@ impl LessonState {
                 self.playback.pause();
                 self.try_change(|session| session.keep(pane));
                 self.editor.set_comparison_ended_at(None);
-                // The button that was pressed is gone.
+                // The button that was pressed has gone with the comparison, so move the focus.
                 self.emit(Effect::Focus(Control::Compare));
             }
             Press::Toggle(node) => {
@@ -178,7 +178,8 @@ impl LessonState {
         let last = self.session().pane_count() - 1;
         let selected = self.selection.selected();
         let pane = match selected.what {
-            // The results show every pane, but the mechanism only one.
+            // With nothing selected, fork the pane whose mechanism is on the stage. The results
+            // view shows every pane, so it singles none out.
             Selection::None if self.stage_view.shown(&self.playback) != Shown::Result => {
                 self.stage_view.followed(self.session())
             }

@@ -41,7 +41,8 @@ impl LessonState {
     /// Whether the presenter cannot have seen what the press would act on.
     fn is_blind_press(&mut self, press: Press) -> bool {
         if self.presenter.is_blank() {
-            // Nobody could see what the key did, so it only brings the picture back.
+            // The screen is blank, so nobody would see what the key did. Make it only bring the
+            // picture back.
             self.presenter.set_blank(false);
             return true;
         }

@@ -31,7 +31,8 @@ impl LessonState {
         self.selection.target(self.session())
     }
 
-    /// Makes a change from the start. The *Settings* tab shows a refusal beside the control.
+    /// Applies a change of setting from the start of the run. If it is refused, the *Settings* tab
+    /// shows why beside the control.
     pub(super) fn adjust(&mut self, change: Change) {
         let Change { key, panes, .. } = change;
         if self.is_leading_in() && self.step_control().is_some() {
@@ -152,7 +153,8 @@ impl LessonState {
         let session = self.session();
         let text = format!("{prefix}{value}");
         let now = session.now();
-        // Several changes during one pause leave one mark on the timeline.
+        // Replace an earlier change of this setting at the same time, so that several changes
+        // during one pause leave one mark on the timeline.
         let replaced = session.commands().into_iter().rfind(|command| {
             command.at == now
                 && command.text.starts_with(prefix)

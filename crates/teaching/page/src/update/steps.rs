@@ -35,7 +35,8 @@ impl LessonState {
         }
         match self.walkthrough.onward(self.session()) {
             Onward::Return => self.go_to_step(self.session().step_index()),
-            // There is nowhere to skip to yet, and seeking would only leave the step paused.
+            // The run has not been recorded yet, so there is nowhere to skip to. Keep playing,
+            // since seeking would only leave the step paused.
             Onward::Skip(until) if self.session().needs_recording() => {
                 self.playback.play_until(until);
             }
@@ -54,7 +55,8 @@ impl LessonState {
                 self.save_progress();
                 self.open_ending();
             }
-            // The editor knows what is to be run.
+            // An exercise's button runs the editor's text, which this state does not hold, so ask
+            // the editor to run it.
             Onward::Take if self.is_exercise() => self.emit(Effect::RunEditor),
             Onward::Take => self.take_step(Session::take_step),
         }

@@ -21,7 +21,8 @@ impl LessonState {
         let was_leading_in = self.is_leading_in();
         self.update_lead_in();
         self.keep_playground_running();
-        // The lead-in is the same for everyone, so it leaves the address alone.
+        // Playing the lead-in is not the reader's doing, so it neither finishes a step nor changes
+        // the address, unless they have changed the run.
         if !was_leading_in || self.is_off_script() {
             self.finish_step_if_done();
             self.schedule_address();

@@ -31,8 +31,8 @@ impl LessonState {
             || !plays_by_itself && self.stage_view.differs_from_step(&self.playback)
     }
 
-    /// The title of the run whose mechanism stands beside the results of several, unless the switch
-    /// says so.
+    /// When one run's mechanism is shown beside the results of several, the title of that run.
+    /// `None` if the view switch is visible, since that already names it.
     pub fn mechanism_title(&self) -> Option<Label> {
         let session = self.session();
         let view = &self.stage_view;
@@ -49,8 +49,8 @@ impl LessonState {
             self.emit(Effect::SaveShowsTools(wants_tools));
         }
         if wants_tools {
-            // A guest's test of a node opens *Faults*: it is about faults, and a recorded test has
-            // no settings.
+            // When the page hosts a test of a node as its guest, open *Faults* instead of
+            // *Settings*: the test is about faults, and a recorded test has no settings.
             let is_test = self.content.placement() == Placement::Guest;
             self.toggle_panel(if is_test {
                 Panel::Faults

@@ -20,7 +20,8 @@ impl Lecture {
         match press {
             Press::Present | Press::Resume | Press::Speaker => return false,
             Press::SaveVotes => self.browser.download(&self.record.csv()),
-            // Nobody could see what the key did, so it only brings the lesson back.
+            // While the join code fills the screen, nobody would see what a key did. Make it only
+            // bring the lesson back.
             _ if std::mem::take(&mut self.shows_code) && press != Press::LiveRoom => {
                 page.emit(Effect::Focus(Control::Page));
             }
@@ -126,7 +127,8 @@ impl Lecture {
             && self.record.find(subject).is_some()
             && page.is_presenting()
         {
-            // Playing the answer again brings its result back.
+            // The class has voted on this prediction before. Reopen the walkthrough's vote, so that
+            // the result is shown again after the answer has played.
             page.walkthrough.begin_vote(page.playback.session());
         }
         begins
@@ -189,7 +191,8 @@ impl Lecture {
                 return poll.go_backward() || self.cancel_or_suspend(page, subject, index, press);
             }
             Press::Close if page.has_something_open() => return false,
-            // The closing questions keep their place, so the presenter can look at the stage.
+            // Let Escape leave the closing questions without suspending the vote. They resume at
+            // the same question, so the presenter can look at the stage and come back.
             Press::Close if subject.source == Source::Closing && poll.has_votes() => return false,
             Press::Close => return self.cancel_or_suspend(page, subject, index, press),
             Press::Join | Press::Solve | Press::Undo if poll.has_votes() => {

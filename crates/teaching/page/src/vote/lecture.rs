@@ -196,7 +196,8 @@ impl Lecture {
         if !matches!(subject.source, Source::Prediction(_)) {
             return;
         }
-        // The walkthrough's vote holds the lesson at the question, and then at its result.
+        // The walkthrough has its own vote state, which holds the lesson at a prediction and then
+        // at its result. Open or close it to match the poll on the screen.
         if self.shown(subject).is_some() {
             page.walkthrough.begin_vote(page.playback.session());
         } else if page.walkthrough.shown_vote(page.session()).is_some() {

@@ -105,7 +105,8 @@ pub(super) struct Poll {
     pub options: Vec<String>,
     pub right: Vec<usize>,
     pub rounds: [Round; 2],
-    /// How many phones' votes came too late for each round. After a reload, the room says so again.
+    /// How many phones' votes came too late for each round. It is not saved, because the room
+    /// reports it again after a reload.
     #[serde(skip)]
     pub late: [u32; 2],
     pub is_second: bool,
@@ -190,7 +191,8 @@ impl Poll {
     /// vote.
     pub fn is_answer_due(&self, subject: &Subject) -> bool {
         match self.phase {
-            // A setting without votes has no value to apply, and going on would show the solution.
+            // With no votes on a setting there is no value to apply, and going to the answer would
+            // show the goal's solution. Make the presenter close the vote first.
             Phase::Open if subject.setting().is_some() && !self.has_votes() => false,
             _ if self.is_second || subject.takes_one_vote() => true,
             Phase::Closed => !self.has_wrong_votes(),

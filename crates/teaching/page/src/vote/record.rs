@@ -39,12 +39,13 @@ impl Record {
         record
     }
 
-    /// The index of the latest vote on a question. A new room is asked afresh.
+    /// The index of the latest poll on a question. While a live room is open, polls from other
+    /// rooms and finished ones without a room are ignored, so that its class is asked afresh.
     pub fn find(&self, subject: &Subject) -> Option<usize> {
         let index = self.polls.iter().rposition(|poll| {
             poll.key() == subject.key
-                // A setting's question also states the values of the others, which may have
-                // changed.
+                // Do not compare a setting's question text. It states the values of the earlier
+                // settings, which may have changed.
                 && (poll.question == subject.question || subject.setting().is_some())
                 && poll.options == subject.options
         })?;
@@ -97,7 +98,8 @@ impl Record {
             let is_same = |poll: &&mut Poll| poll.id == reported.id && poll.room == reported.room;
             match self.polls.iter_mut().find(is_same) {
                 Some(poll) if poll.options == reported.options => {
-                    // Another tab may have taken the vote further.
+                    // The room has only just been opened in this tab. Another tab may have taken
+                    // the vote further, so adopt the room's round and phase.
                     if is_new {
                         poll.is_second = reported.is_second;
                         poll.phase = reported.phase;

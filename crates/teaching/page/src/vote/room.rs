@@ -26,7 +26,8 @@ pub struct Room {
     pub present: u32,
     #[serde(default, skip_serializing)]
     pub(super) questions: Vec<Count>,
-    /// The ids of the polls that closed without any word from the broker since.
+    /// The ids of the polls whose votes may be stuck at the broker, because it has not answered
+    /// since they closed.
     #[serde(default, skip_serializing)]
     pub(super) unconfirmed: Vec<String>,
 }

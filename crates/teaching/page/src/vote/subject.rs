@@ -26,7 +26,8 @@ pub(crate) enum Source {
         /// The move for each option, while the decision is due.
         commands: Vec<String>,
         chosen: Option<usize>,
-        /// The run follows the choice, rather than the algorithm.
+        /// Whether the chosen option decides what happens next in the run. If not, the decision is
+        /// a quiz on what the algorithm does.
         is_steered: bool,
     },
     Setting(Setting),

@@ -25,7 +25,8 @@ pub struct Tally {
     pub is_discussion: bool,
     /// How many have voted.
     pub turnout: Turnout,
-    /// The totals for masked fields, when there is no speaker view to type them in.
+    /// The typed totals, when there is no speaker view to type them in. They are then typed on the
+    /// projector, in masked fields that hide them from the class.
     pub typed: Option<Vec<u16>>,
     /// The options between which the presenter is to choose.
     pub tied: Vec<usize>,

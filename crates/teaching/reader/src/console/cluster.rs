@@ -86,8 +86,8 @@ fn script_module(session: &Session, line: &CommandLine) -> Option<&'static Modul
     modules.find(|module| module.step(&line.program).is_some())
 }
 
-/// The module for a line that starts a node. Modules 1, 2B and 6 share that script, so the line's
-/// options and the run on the stage decide.
+/// The module for a line that starts a node. Modules 1, 2B and 6 all use `node.py` for that, so the
+/// choice is made from the line's options and the run on the stage.
 fn node_module(session: &Session, line: &CommandLine) -> &'static Module {
     let is_sized = line.option("--load-factor").is_some() || line.option("--workers").is_some();
     let is_first = line.option("--id").is_none_or(|id| id == "1");
@@ -177,9 +177,9 @@ fn emptied_chat_cluster(session: &Session, line: &CommandLine) -> Option<Cluster
     })
 }
 
-/// A restarted capstone cluster with the replicas already running, for the script that follows the
-/// ones that start them. The capstone's client writes from time 0, so it would otherwise report
-/// failures from before the reader had started the replicas.
+/// Restarts the capstone's run with the replicas that the reader has started already up at time 0.
+/// It applies to the scripts that come after `node.py`. The capstone's client writes from time 0,
+/// so it would otherwise report failures from before the reader had started the replicas.
 fn restarted_capstone(session: &Session, line: &CommandLine) -> Option<Cluster> {
     if line.program == NODE_SCRIPT || CAPSTONE.step(&line.program).is_none() {
         return None;
@@ -283,7 +283,8 @@ pub fn grow(session: &mut Session, line: &CommandLine) -> Result<(), CommandErro
     let size = session.values().int("nodes") as u32;
     let peers = (numbering.peers)(line);
     let mut new_size = size.max(id.unwrap_or(0));
-    // A peer beyond a gap in the numbers is more likely a typo, which the script reports.
+    // Grow only through consecutively numbered peers. One beyond a gap is more likely a typo, which
+    // the script reports.
     while new_size <= NODES_MAX && peers.contains(&(new_size + 1)) {
         new_size += 1;
     }

@@ -12,8 +12,8 @@ use super::outcomes::OpenOutcomes;
 use super::running::Activity;
 use super::{Console, Task, lessons};
 
-/// How long a visualiser shows the effect of a step before the next one runs. The breaker needs
-/// three failures to open.
+/// How long a visualiser shows the effect of a step before the next one runs. It must be long
+/// enough for the circuit breaker to see the three failures that open it.
 const WATCH_DURATION: Span = Span::from_secs(4);
 
 /// A run with which a guide's script has replaced the one on the stage.
@@ -85,7 +85,8 @@ impl Console {
                     replaces_experiment: self.has_experiment,
                 });
                 self.forget_run();
-                // The script may read the run only once the cursor has arrived.
+                // Sleep for no time, which makes the script wait until the cursor has reached its
+                // place in the new run before it reads anything.
                 self.run(session, Vec::new(), Activity::Sleeps(Span::ZERO));
             }
             Err(why) => {

@@ -4,8 +4,8 @@ use faultline_run::{Pane, Run, RunError};
 use faultline_session::Session;
 use faultline_systems::Lab;
 
-/// The pane that scripts read. If there are several it is the last, which shows the correct
-/// behaviour.
+/// The pane that scripts read. If there are several it is the last, because by convention that is
+/// the one with the correct behaviour.
 pub fn shown(session: &Session) -> usize {
     session.pane_count() - 1
 }

@@ -15,7 +15,8 @@ const FOLLOW_DURATION: Span = Span::from_secs(3);
 
 /// A command line that runs.
 pub struct Running {
-    /// A system's own command is answered for every pane, and a guide's script for one.
+    /// Whether the answer is read from every pane, as for a system's own command. A guide's script
+    /// reads only one.
     pub reads_every_pane: bool,
     pub since: Time,
     /// Its commands on the timeline.
@@ -25,7 +26,8 @@ pub struct Running {
     pub before: String,
     /// How long it is followed, if the guide leaves it running in a terminal of its own.
     pub background: Option<Span>,
-    /// Whether it is a visualiser that returns after the guide's later steps.
+    /// Whether it is a visualiser, whose output is shown again after each of the guide's later
+    /// steps.
     pub stays_in_sight: bool,
 }
 

@@ -27,7 +27,8 @@ pub fn answer(lab: &Lab, line: &CommandLine) -> Option<String> {
         ("status" | "ps", _) => (network::status(lab), arguments.to_vec()),
         ("docker" | "docker-compose", ["ps", rest @ ..]) => (network::status(lab), rest.to_vec()),
         ("netstat" | "ss", _) => {
-            // The listing always shows listening ports numerically, so these options are implied.
+            // The simulated listing always shows listening ports numerically, so do not report
+            // these options as ignored.
             let is_implied = |option: &str| option.chars().all(|letter| "-tulnpa".contains(letter));
             let unused = arguments
                 .iter()

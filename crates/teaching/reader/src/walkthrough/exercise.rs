@@ -41,7 +41,8 @@ impl Walkthrough {
     /// has played, and the exercise stays unsolved.
     pub fn demonstrate(&mut self, session: &Session) {
         self.is_demonstrating = true;
-        // A step that plays for no time may have arrived already.
+        // If the step plays for no time, `arrive` may already have cleared `playing_to`. Set it
+        // again, so that the next `arrive` advances the lesson.
         self.playing_to.get_or_insert(session.now());
     }
 }

@@ -82,7 +82,8 @@ fn translate(
         if let Some(command) = translated.and_then(|text| new.apply(at, &text)) {
             commands.push(command);
         } else if commands.is_empty() || TimedCommand::new(at, text).is_fault() {
-            // Further requests only show the fault's effect, so fewer of them will do.
+            // Refuse the button if its first command or a fault cannot be placed. Any other command
+            // is only a request that shows the fault's effect, so it can be left out.
             let too_small = || CommandError("the cluster has too few nodes".to_owned());
             return Err(RunError::Command {
                 at: Time::from_nanos(at),
@@ -115,7 +116,7 @@ fn substitute(
             return Some(new.names[known].clone());
         }
         let name = &old.names[node];
-        // A label calls `node2` "node 2".
+        // A label may refer to `node2` as "node 2", so look for the bare number too.
         let number = name.trim_start_matches(char::is_alphabetic);
         if mentions(&action.label, name) || mentions(&action.label, number) {
             return None;

@@ -30,7 +30,8 @@ pub(super) fn translate(source: &PaneRun, target: &PaneRun) -> Vec<Option<TimedC
         new.advance(command.at);
         let text = roles.translate(&command.text, &old, &new);
         if old.apply(command.at, &command.text).is_none() {
-            // The command is for a node of another pane, or for one that joins later.
+            // The authored pane itself refuses the command, because it names a node of another pane
+            // or one that joins later. Keep it unchanged.
             return Some(command.clone());
         }
         if needs_randomness(command, source, target) {
@@ -41,8 +42,9 @@ pub(super) fn translate(source: &PaneRun, target: &PaneRun) -> Vec<Option<TimedC
     translated.collect()
 }
 
-/// Whether a forced Raft timeout imitates a lucky random timeout, which cannot happen once all
-/// timeouts are equal. A timeout forced before any node could time out by itself does not count,
+/// Whether a command should be dropped because the user has turned off Raft's timeout randomness.
+/// An author's forced timeout imitates one node timing out first by luck, which cannot happen once
+/// all timeouts are equal. A timeout forced before any node could time out by itself is kept,
 /// because it only sets up the scenario.
 fn needs_randomness(command: &TimedCommand, source: &PaneRun, target: &PaneRun) -> bool {
     let has_fixed_timeouts =

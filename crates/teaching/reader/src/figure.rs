@@ -206,7 +206,7 @@ impl Figure {
 
 /// A display list as SVG elements in the light theme's colours. The style sheet adapts them to the
 /// dark theme. Text on an area that is bright in the dark theme gets the class `on`, so that the
-/// style sheet can treat it differently.
+/// style sheet keeps it dark.
 pub fn shapes(list: &DisplayList) -> String {
     let dark = &Theme::DARK;
     let mut texts = list

@@ -118,8 +118,8 @@ impl Session {
             return false;
         };
         self.run.step = next.id.clone();
-        // The last step has no task, so reaching it marks it as done. It represents the whole
-        // lesson, so every exercise must be done too.
+        // The last step has no task, so reaching it marks it as done. A done last step means that
+        // the whole lesson is finished, so mark it only if every exercise is done too.
         let mut exercises = self.steps().iter().filter(|step| step.by_code);
         if index + 2 == self.steps().len() && exercises.all(|step| self.is_done(&step.id)) {
             self.done.push(self.run.step.clone());

@@ -1,5 +1,6 @@
-//! A lesson with a protocol has two programs: the `protocol.py` that a learner may edit in any
-//! step, and the exercise's, which replaces some of its classes. This keeps them apart.
+//! A lesson whose system is written in Python has two programs: the `protocol.py` that a learner
+//! may edit in any step, and the exercise's program, which replaces some of the protocol's classes.
+//! This module tells which of them the learner is working on.
 
 use crate::Session;
 

@@ -53,7 +53,8 @@ impl Session {
         let is_compared_with_next = |index: usize| {
             let lesson = self.lesson()?;
             let pair = self.steps().get(index..index + 2)?;
-            // A scale shared with the next step would hint at the answer to a question.
+            // Compared steps share their charts' scales. A step that asks a question is not
+            // compared with the next, because the scale would hint at the answer.
             let shows_results = pair[0].options.is_empty()
                 && pair
                     .iter()

@@ -22,7 +22,8 @@ pub(crate) type Cache = RefCell<Option<Rc<Titles>>>;
 /// The inputs to the titles, apart from the run.
 #[derive(PartialEq)]
 struct Inputs {
-    /// A command such as `add` changes the system's own title from its moment on.
+    /// How many commands have been applied by the cursor. It matters because a command such as
+    /// `add` changes the title that the system gives a run.
     applied_commands: usize,
     is_recorded: bool,
     is_in_goal: bool,
@@ -69,7 +70,8 @@ impl Session {
     #[doc(hidden)]
     pub fn titled_run(&self) -> Run {
         let mut run = self.run();
-        // A fork is recognised by its ids, and its titles always follow its settings.
+        // Leave a fork's stored titles as they are. A fork is recognised by its panes' ids, so its
+        // titles will be derived from its settings again wherever the run is opened.
         if !self.is_compared() {
             for (index, pane) in run.panes.iter_mut().enumerate() {
                 [pane.title, pane.term] = self.pane_title(index).map(|words| words.to_string());
@@ -86,7 +88,8 @@ impl Session {
     }
 
     fn titles(&self) -> Option<Rc<Titles>> {
-        // Two designs need not have the same parameters, and the studio lists their differences.
+        // Derive no titles in the studio: two designs need not have the same parameters, and the
+        // studio lists their differences itself.
         if self.pane_count() == 1 || self.system().takes_design() {
             return None;
         }
@@ -142,13 +145,15 @@ impl Session {
 
     fn is_as_authored(&self, authored: &Run) -> bool {
         let values = self.panes.iter().map(|pane| pane.lab.values());
-        // The learner's program may replace the algorithm that a title names.
+        // The author's titles no longer hold if the settings differ, or if the learner has added a
+        // program, which may replace the algorithm that a title names.
         if authored.code.is_empty() && self.code() != self.system().source()
             || !values.eq(&self.values_of_panes(authored))
         {
             return false;
         }
-        // A goal's text refers to the titles while the learner makes their moves.
+        // During a goal, keep the author's titles even though the learner's moves change the
+        // commands, because the goal's text refers to the panes by those titles.
         if self.window.is_some() {
             return true;
         }

@@ -32,7 +32,8 @@ pub struct BackupError(String);
 /// The contents of a backup or a progress file.
 #[derive(Debug)]
 pub struct Backup {
-    /// The steps that are done, under the file's ids, which may be an earlier release's.
+    /// The steps that are done, with their ids as in the file. These may be an earlier release's
+    /// ids, which have yet to be migrated.
     pub progress: Progress,
     storage: BTreeMap<String, String>,
 }

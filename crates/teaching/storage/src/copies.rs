@@ -156,7 +156,8 @@ impl Saved {
         Ok(copy)
     }
 
-    /// Saves a file from elsewhere as a new copy, which displaces no other until it is edited.
+    /// Saves a file from elsewhere as a new copy. Until it is edited, it sorts after the copies
+    /// whose age is known, so it does not take over as its lesson's default.
     ///
     /// # Errors
     /// There is no room.

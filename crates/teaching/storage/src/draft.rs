@@ -8,7 +8,8 @@ use crate::{Full, Store};
 
 /// Typing updates one version for at most this long.
 const MAX_VERSION_AGE_MS: u64 = 120_000;
-/// Deleting fewer bytes than this in a row is correcting a typo.
+/// Deleting fewer bytes than this in a row counts as correcting a typo, and does not begin a new
+/// version.
 const MIN_DELETION_BYTES: usize = 8;
 /// An edit of at most this many bytes may be a stray keystroke, so it does not replace a different
 /// program that is stored as the learner's latest.

@@ -114,7 +114,8 @@ fn stored(store: &dyn Store, prefix: &str) -> Vec<(String, Version)> {
         .filter(|key| key.starts_with(prefix))
     {
         let version = Version::read(&store.get(&key).unwrap_or_default());
-        // Inserting in order keeps a sorting routine out of the page's first download.
+        // Insert in order instead of calling `sort`, whose code would enlarge the WebAssembly that
+        // the page downloads first.
         let at = all
             .partition_point(|(other, known)| (known.saved_ms, other) < (version.saved_ms, &key));
         all.insert(at, (key, version));
@@ -153,7 +154,8 @@ pub(crate) fn adopt(store: &dyn Store, slug: &str, version: &Version) -> Result<
     if version.code.trim().is_empty() || known.iter().any(|(_, other)| covers(other)) {
         return Ok(());
     }
-    // Name the version by its hash, so that two tabs that adopt at the same moment cannot collide.
+    // Use the text's hash as the version's id, so that two tabs that add different texts at the
+    // same moment cannot overwrite each other.
     let hash = hash(&version.code);
     save(
         store,

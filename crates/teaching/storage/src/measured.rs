@@ -13,7 +13,8 @@ use faultline_run::designs::{Design, Designs};
 
 use crate::{Full, PREFIX, Store, history};
 
-/// The marks of one list of designs or puzzles.
+/// The marks of one stored list: either a learner's puzzles, or their `Designs` (programs with the
+/// scores that they earned).
 pub struct Measured<'a> {
     store: &'a dyn Store,
     key: String,
@@ -43,7 +44,8 @@ impl<'a> Measured<'a> {
         self.marks.contains(&self.best_mark(tried))
     }
 
-    /// Adds a design that has just run. It replaces older figures of its program, even better ones.
+    /// Adds a program and the scores that it has just earned. Scores for the same program that this
+    /// version of the site did not measure are dropped, even if they are better.
     ///
     /// # Errors
     /// There is no room for the marks; the design is added all the same.

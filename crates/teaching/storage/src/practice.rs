@@ -52,7 +52,8 @@ impl Record {
         let is_fresh = !self.has_seen(fingerprint);
         if !is_fresh {
             self.seen.retain(|seen| *seen != fingerprint as u32);
-            // Forgetting the oldest keeps a kind with few problems from running out for good.
+            // A repeat suggests that this kind has few distinct problems. Forget the oldest, so
+            // that it becomes fresh again and the learner never runs out of problems that count.
             self.seen.pop();
         }
         self.seen.insert(0, fingerprint as u32);

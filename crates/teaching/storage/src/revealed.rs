@@ -8,7 +8,8 @@ use crate::{Full, Store, history};
 pub(crate) const KEY_PREFIX: &str = "faultline.revealed.v1.";
 /// For this long, giving an answer that was revealed earns no credit.
 pub const WAIT_MS: u64 = 10 * 60_000;
-/// Enough for eight variants of the longest goal.
+/// The most revealed answers remembered for one goal: enough for eight variants of the goal with
+/// the most decisions.
 const MAX_ENTRIES: usize = 64;
 
 struct Entry {
@@ -74,7 +75,8 @@ impl<'a> Revealed<'a> {
         history::save(self.store, &self.key, &text)
     }
 
-    /// Notes that the attempt in a session is the learner's own practice.
+    /// Notes that the attempt in a session is the learner's own practice: a win that earned no
+    /// credit because it repeated revealed answers.
     ///
     /// # Errors
     /// The store is full.
@@ -82,7 +84,8 @@ impl<'a> Revealed<'a> {
         history::save(self.store, &self.practice_key(), &attempt_hash(session))
     }
 
-    /// Whether the attempt in a session is that practice, which a reload brings back as a link.
+    /// Whether the attempt in a session is the one last noted as practice. After a reload it comes
+    /// from the address, and would otherwise be mistaken for somebody else's link.
     pub fn is_practice(&self, session: &Session) -> bool {
         self.store.get(&self.practice_key()) == Some(attempt_hash(session))
     }

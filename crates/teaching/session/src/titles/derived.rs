@@ -27,9 +27,9 @@ pub(super) fn titles(
         .collect();
     let is_distinct =
         |pane: usize| (0..pane).all(|other| system_titles[other][0] != system_titles[pane][0]);
-    // If the author used one of the system's titles, the comparison is about exactly what those
-    // titles describe. They then stay correct when the runs become alike, or when a program
-    // overrides the compared setting.
+    // Each system can title its own runs. If the author used one of those titles, the comparison is
+    // about exactly what they describe, so keep using them. They stay correct when the runs become
+    // alike, or when a program overrides the compared setting.
     let is_authors_choice = || {
         let mut labs = authored
             .iter()
@@ -86,7 +86,7 @@ fn setting_phrase(spec: &ParamSpec, value: Value) -> String {
         _ => number_text(value),
     };
     match spec.label.split_once(", ") {
-        // "R, read quorum" starts with its symbol.
+        // If the label starts with a symbol, as "R, read quorum" does, use only the symbol.
         Some((symbol, _)) if symbol.len() == 1 => format!("{symbol} = {text}"),
         _ => format!("{}: {text}", spec.label),
     }

@@ -20,7 +20,8 @@ pub fn migrate(progress: &mut LessonProgress, lesson: &Lesson) {
         return;
     }
     let is_done = |id: &str| {
-        // An id that both lessons use may name different experiments.
+        // The old and the current lesson may use one id for different steps, so take an id at face
+        // value only if the old lesson did not have it. Translate the others with `STEPS`.
         let is_new = steps().all(|(old, _)| old != id);
         is_finished
             || is_new && progress.is_done(id)

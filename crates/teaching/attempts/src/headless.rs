@@ -47,7 +47,8 @@ impl<'a> Headless<'a> {
         if run.system != goal.start.system {
             return Err(rule_violation("its system differs from the goal's"));
         }
-        // No time passes until the run is known to have the goal's parameters.
+        // Open the run at time zero, so that nothing is simulated before `Play::new` has checked
+        // that it has the goal's parameters.
         let run = Run {
             code: goal.start.code.clone(),
             at: 0,
@@ -137,8 +138,8 @@ impl<'a> Headless<'a> {
         faultline_goals::translate::evaluate(&self.session, &start, expression)
     }
 
-    /// Finds the first forbidden move by replaying the moves one by one, since such a move may be
-    /// what made the program fail.
+    /// Replays the attempt's moves one by one to find the first that the goal forbids. It is called
+    /// when the lesson's program has failed, because such a move may be the cause.
     fn first_rule_violation(mut self) -> Option<PlayError> {
         let goal = self.play.goal();
         let mut script = Vec::new();

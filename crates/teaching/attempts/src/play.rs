@@ -37,12 +37,13 @@ pub enum Input {
 pub struct Play {
     goal: Rc<Goal>,
     game: Box<dyn Game>,
-    /// The start of the variant that is being played.
+    /// The starting run of the variant (a randomised version of the goal) that is being played, if
+    /// any.
     variant: Option<Run>,
     /// The run that the game last checked, without its cursor.
     last_checked: Option<Run>,
-    /// Whether only the first part of that run was checked, because it is
-    /// [streamed](Session::stream).
+    /// Whether that check covered only the first part of the run, because the rest was still being
+    /// [streamed](Session::stream). The run is checked again once all of it is recorded.
     is_provisional: bool,
     /// The earlier runs, for Undo.
     history: Vec<Run>,
@@ -72,7 +73,8 @@ impl Play {
         Ok(Self::with_game(goal, game, session))
     }
 
-    /// Like [`Play::new`], with a given game, which keeps the briefs out of the page's code for
+    /// Like [`Play::new`], but the caller supplies the game. `new` can also build a design brief's
+    /// game, so calling it would link the briefs' code into the part of the page that plays the
     /// other goals.
     #[doc(hidden)]
     pub fn with_game(goal: Rc<Goal>, game: Box<dyn Game>, session: &mut Session) -> Self {
@@ -123,8 +125,9 @@ impl Play {
                 let before = self.history.pop();
                 let refused = self.last_checked.take();
                 self.return_to(session, before)?;
-                // A faulty goal can refuse its own starting run. Mark that run as checked, to avoid
-                // an endless loop.
+                // A faulty goal can refuse its own starting run, so going back may lead to the run
+                // that was just refused. If so, mark it as checked, or it would be judged and
+                // refused for ever.
                 self.last_checked = refused.filter(|run| *run == without_cursor(session));
                 Err(why)
             }
@@ -221,7 +224,8 @@ impl Play {
         match self.goal.kind() {
             Kind::Break | Kind::Diagnose => {}
             Kind::Decide => moves.retain(|earlier| earlier.at < last.at),
-            // Settings are not on the timeline.
+            // The other goals' moves change settings instead of adding timed commands, so the run
+            // does not show which came last.
             _ => return None,
         }
         let mut run = Run {

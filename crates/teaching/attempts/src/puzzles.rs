@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 pub struct Tried {
     /// The puzzle.
     pub puzzle: Puzzle,
-    /// Whether the learner has begun since the answer was shown.
+    /// Whether the learner has started the puzzle since its answer was shown. Only then can a run
+    /// count as their best.
     pub begun: bool,
     /// The learner's run that violated the puzzle's property with the fewest faults.
     pub best: Option<Run>,
@@ -86,7 +87,8 @@ impl Puzzles {
         self.merge(Self(vec![tried]));
     }
 
-    /// Merges in other puzzles. For a puzzle in both, keeps the lower par and the better run.
+    /// Merges in other puzzles. For a puzzle in both, keeps the lower par (the number of faults in
+    /// the reference solution) and the learner's run with fewer faults.
     pub fn merge(&mut self, others: Self) {
         let task = |puzzle: &Puzzle| {
             (

@@ -12,7 +12,8 @@ const MOVES_MAX: usize = 6;
 pub(crate) fn suggestion(line: &str, board: &Board) -> String {
     let stops = board.dials.iter().flat_map(|dial| &dial.stops);
     let offers: Vec<_> = board.offers.iter().chain(stops).collect();
-    // The line may be just the verb of a move, because a shell splits an unquoted move.
+    // A shell splits an unquoted move into separate arguments, so the line may be only the move's
+    // first word. If so, suggest quoting it.
     let same_verb = offers.iter().find(|offer| {
         let verb = offer.command.split_once(' ').map(|(verb, _)| verb);
         verb == Some(line)

@@ -14,7 +14,7 @@ use faultline_systems::text::readable;
 
 use crate::is_withheld;
 
-/// The most captions in a step: one for the set-up, and three for events.
+/// The most captions in a step: one that describes the starting situation, and three for events.
 const MAX_CAPTIONS: usize = 4;
 /// The maximum length of a caption, which is three lines on a phone.
 const MAX_CHARS: usize = 100;

@@ -17,7 +17,8 @@ pub fn deeper_step_of(files: &Files, lesson: &Lesson) -> Option<String> {
     let text = text.filter(|_| lesson.story.is_none())?;
     let manifest: Manifest = toml::from_str(text).ok()?;
     let steps = manifest.steps.into_inner().into_iter();
-    // Edits may have skipped the first optional steps, or all of the others.
+    // An instructor's edits can skip steps, so take the first optional step that remains. If it is
+    // now the lesson's first step, no main part is left, so nothing counts as optional.
     let index = |id: &String| lesson.steps.iter().position(|step| step.id == *id);
     let optional = steps.skip_while(|step| !step.deeper);
     let first = optional

@@ -1,4 +1,4 @@
-//! A lesson between reading and linting.
+//! A parsed lesson that has not been linted yet.
 
 use faultline_curriculum::Lesson;
 use faultline_goals::Goal;

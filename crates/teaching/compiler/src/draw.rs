@@ -1,5 +1,5 @@
-//! Reading a draw: the random values, parameters and timeline from which a practice problem or a
-//! goal's variant is generated.
+//! Reads a *draw*: the recipe for a random run, made of named random values and the parameters and
+//! timeline that use them. Practice problems and a goal's variants are generated from draws.
 
 use std::collections::BTreeMap;
 
@@ -86,7 +86,8 @@ impl<'a> Vocabulary<'a> {
         }
     }
 
-    /// An entry with its `each` and `if`. `read` gets the names that the entry can use.
+    /// Reads an entry that is repeated for every item of its `each` list, and included only where
+    /// its `if` holds. `read` parses the entry itself, given the names that it may use.
     pub fn repeated<T>(
         &self,
         each: Option<&Text>,

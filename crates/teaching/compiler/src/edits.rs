@@ -1,7 +1,8 @@
 //! The folder `edits`: an instructor's changes to the course's lessons.
 //!
 //! Lint plays the lessons as they were written, and the edits are applied afterwards. Goals and
-//! questions are read from a lesson's files on demand, so their readers apply them too.
+//! questions are not stored in the compiled lesson but read from its files on demand, so the
+//! functions that read them apply the edits too.
 
 use faultline_curriculum::{Course, Lesson};
 use faultline_edits::{Edited, Edits, FOLDER, FileError, Material, Original, Severity};
@@ -193,7 +194,8 @@ impl Applied {
                 _ => self.warnings.push(found),
             }
         }
-        // Only a session can tell whether a run's commands are valid.
+        // Open each edited step's run in a session, which is the only way to check that its
+        // commands are valid.
         let lesson = &edited.material.lesson;
         let course = Course::of(lesson.clone());
         for (index, step) in lesson.steps.iter().enumerate() {

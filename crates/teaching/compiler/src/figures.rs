@@ -52,8 +52,9 @@ impl Number {
         }
     }
 
-    /// Whether this number states a metric's value. Metrics count time in milliseconds, and a share
-    /// may be a fraction.
+    /// Whether this number is a metric's value, perhaps rounded. Metrics count time in milliseconds
+    /// and may give a share as a fraction, so seconds and percentages are also compared after
+    /// conversion.
     fn states(&self, metric: f64) -> bool {
         match self.unit {
             Unit::Seconds => self.rounds(metric / 1e3) || self.rounds(metric),
@@ -128,9 +129,10 @@ pub(crate) struct FigureCheck {
 }
 
 impl FigureCheck {
-    /// Checks the declared figures of the step that a session is at and, in a lesson of format 3,
-    /// that every other number in its text has a source. If `painted` is given, the headline and
-    /// the narration are checked against that picture.
+    /// Checks the numbers in the text of the session's current step. Each entry of the step's
+    /// `figures` must match its metric in the run. If the lesson states a `format`, every other
+    /// number needs a source too, such as the stage or the run's set-up. If `painted` is given, the
+    /// headline and the narration are checked against that picture.
     pub fn step(
         &mut self,
         draft: &Draft,
@@ -200,7 +202,8 @@ fn number_in_phrase(says: &str, text: &str) -> Result<Number, &'static str> {
     }
 }
 
-/// Checks words that quote a point of a sweep, in the chart's unit or the metric's.
+/// Checks a phrase that quotes a point of a sweep, and returns the problem, if any. Its number may
+/// be in the chart's unit or the metric's.
 pub(crate) fn misquotation(says: &str, text: &str, [charted, metric]: [f64; 2]) -> Option<String> {
     match number_in_phrase(says, text) {
         Ok(number) if number.rounds(charted) || number.states(metric) => None,

@@ -133,15 +133,17 @@ impl Glossary {
     }
 
     fn find(&self, name: &str) -> Option<usize> {
-        // Different terms may share a stem, as "coordinator" and "coordination" do.
+        // Different terms may share a stem, as "coordinator" and "coordination" do, so try the
+        // exact name and its singular first.
         let name = name.to_lowercase();
         let singular = || self.by_name.get(name.strip_suffix('s')?);
         let exact = self.by_name.get(&name).or_else(singular);
         exact.or_else(|| self.by_stems.get(&stems(&name))).copied()
     }
 
-    /// Links the emphasised terms in a lesson's text, gives the lesson the entries that it needs,
-    /// and lists the lesson under those that it teaches.
+    /// Turns the emphasised terms in a lesson's text into glossary links, and copies the
+    /// definitions that it uses into the lesson. Also adds the lesson to the entry of each term
+    /// that it teaches.
     pub fn link(&mut self, lesson: &mut Lesson) {
         let mut linker = Linker {
             glossary: self,

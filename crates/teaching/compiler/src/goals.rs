@@ -34,7 +34,7 @@ pub(crate) type Problem = (Range<usize>, String);
 type Located = (Goal, Option<Range<usize>>);
 
 /// The goals of a lesson that was compiled from these files: those of its steps in order, and then
-/// its challenges.
+/// its challenges, which are the goals that belong to no step.
 pub fn goals_of(files: &Files, lesson: &Lesson) -> Vec<Goal> {
     let mut goals = read(files, lesson, &mut Diagnostics::default());
     goals.retain(|(goal, _)| !is_withheld(files, &lesson.slug, &goal.id));

@@ -17,8 +17,9 @@ use crate::scene::Scene;
 /// The lead-in is painted at its start, and at the end of each of this many equal intervals.
 const INTERVALS: u64 = 4;
 
-/// How many sentences are shown during the lead-in of a lesson that was compiled from these files.
-/// Only its author can tell a set-up from a result, so there are none unless the lesson says so.
+/// How many sentences of the first step's narration are shown during the lead-in, for a lesson that
+/// was compiled from these files. The default is none, because only the author can tell which
+/// sentences describe the starting situation and which describe its result.
 pub fn lead_in_sentences_of(files: &Files, lesson: &Lesson) -> usize {
     let text = files.get(&format!("{}/lesson.toml", lesson.slug));
     let manifest = text.and_then(|text| toml::from_str::<Manifest>(text).ok());
@@ -95,7 +96,8 @@ fn problem(sentence: &[Inline], entry: &StepEntry, painted: &Painted) -> Option<
     if is_question(sentence) && !entry.options.is_empty() {
         return Some("it asks the question".to_owned());
     }
-    // The step's button has not been pressed yet, so its action is no source for a number.
+    // Check the sentence in a step with no action. Numbers in a step's action normally need not be
+    // in the picture, but during the lead-in its button has not been pressed yet.
     let step = Step {
         say: sentence.to_vec(),
         ..Step::default()

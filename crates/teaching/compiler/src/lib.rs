@@ -270,7 +270,8 @@ fn read<'a>(
         {
             lesson.duration = info.duration.to_string();
         }
-        // Several lessons may use one protocol, whose file is in the first of them.
+        // Take the protocol's source from the system rather than from this folder. Several lessons
+        // may share a protocol, and only the first has its file.
         if let Some(protocol) =
             faultline_systems::find(&lesson.opening.system).and_then(|system| system.protocol)
         {

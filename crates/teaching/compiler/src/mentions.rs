@@ -1,4 +1,5 @@
-//! Checks the words of a step's headline and narration against its picture, in format 5.
+//! Checks the words of a step's headline and narration against its picture. This applies only to
+//! lessons with `format = 5`.
 
 use faultline_curriculum::{Lesson, Step, plain};
 
@@ -22,7 +23,8 @@ pub(crate) fn problems(lesson: &Lesson, painted: &Painted) -> Vec<String> {
     let shows_program = lesson.shows_program_at(index) || lesson.is_coding_step(index);
     let mut problems = Vec::new();
     for bold in step.marks() {
-        // A program stands beside the stage, and is highlighted there.
+        // Bold words that occur in the program on show are highlighted in its listing, so the
+        // picture need not have them.
         if !(shows_program && session.code().contains(&bold)) {
             problems.extend(missing_highlight(&bold, painted));
         }

@@ -23,7 +23,8 @@ pub struct Migrated {
     pub attention: Vec<String>,
 }
 
-/// Whether a `lesson.toml` is in the current format. A damaged one is in neither.
+/// Whether a `lesson.toml` is in the current format. For a file that is not valid TOML, both this
+/// and `is_old` are false.
 pub fn is_current(manifest: &str) -> bool {
     manifest
         .parse::<toml::Table>()

@@ -13,7 +13,8 @@ pub(crate) struct Contents {
     pub texts: Vec<String>,
     /// The names of the nodes that the view draws as nodes.
     pub nodes: Vec<String>,
-    /// The narration's bold words that change how the view is painted.
+    /// The narration's bold phrases that this view highlights. A phrase counts if painting with it
+    /// gives a different picture from painting without it.
     pub highlighted: Vec<String>,
 }
 

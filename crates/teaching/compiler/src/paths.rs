@@ -30,7 +30,8 @@ impl Selection {
     /// The roadmap of the course that was compiled from this selection.
     #[doc(hidden)]
     pub fn roadmap(&self, course: &Course) -> Roadmap {
-        // The built-in paths would hide the lessons that an instructor has added.
+        // If the instructor has added lessons, use only their own paths. The built-in paths do not
+        // list those lessons, and so would hide them.
         let has_own_lessons = self.slugs().iter().any(|slug| !self.is_included(slug));
         let file = if has_own_lessons {
             CourseFile::of(&self.files)

@@ -72,11 +72,12 @@ pub(crate) fn play(
             .goals
             .iter()
             .find(|goal| goal.id == *step.id.get_ref());
-        // Dashboards or the studio take the place of the stage.
+        // An incident's goal shows dashboards and a design brief shows the studio, so neither has
+        // the usual picture to check the text against.
         let has_own_stage =
             goal.is_some_and(|goal| draft.is_incident || goal.kind() == Kind::Design);
         let checks_picture = draft.manifest.shows_one_picture() && !has_own_stage;
-        // A goal that does not open is reported when it is proved.
+        // Ignore a goal that fails to open, because `goals::prove` reports that.
         let attempt = goal
             .filter(|_| checks_picture)
             .and_then(|goal| Headless::open(course, goal, &goal.start, engine).ok());
@@ -177,7 +178,8 @@ impl Playthrough<'_, '_, '_> {
         };
         let step = &self.draft.lesson.steps[index];
         for phrase in step.marks() {
-            // A program is shown beside the stage, and is highlighted there.
+            // A phrase may also occur in the program, which is shown and highlighted beside the
+            // stage.
             if !is_on_stage(&phrase) && !session.code().contains(&phrase) {
                 let message = format!(
                     "the narration of {:?} highlights {phrase:?}, which is not on the stage at \
@@ -291,7 +293,8 @@ impl Playthrough<'_, '_, '_> {
         true
     }
 
-    /// Plays a puzzle: its property must hold without faults, and the par run must violate it.
+    /// Plays a puzzle. Its property must hold without faults, and its reference solution, `par`,
+    /// must violate it.
     fn puzzle(&mut self, course: &Course, location: &Text, puzzle: &Puzzle) {
         for (run, breaks) in [(puzzle.start(), false), (puzzle.par.clone(), true)] {
             let message = match attempt(course, run, puzzle) {

@@ -1,4 +1,5 @@
-//! `practice.toml`: reading a lesson's kinds of problem, and proving them on a sample of seeds.
+//! `practice.toml`: reading a lesson's kinds of practice problem, and checking each by generating
+//! problems from a sample of seeds.
 
 mod file;
 
@@ -31,7 +32,8 @@ const SAMPLE_SIZE: u64 = 60;
 pub fn practice_of(files: &Files, lesson: &Lesson) -> Option<Topic> {
     let (mut topic, _) = read(files, lesson, &mut Diagnostics::default())?;
     for kind in &mut topic.kinds {
-        // An instructor's edits may have skipped the step.
+        // Drop the link to the step that explains this kind, if an instructor's edits have skipped
+        // that step.
         (kind.step).take_if(|id| lesson.steps.iter().all(|step| step.id != *id));
     }
     Some(topic)
@@ -53,7 +55,8 @@ pub(crate) fn check(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostic
     }
 }
 
-/// Reports the kinds whose rule disagrees with the run, or that can be guessed.
+/// Reports each kind of problem whose textbook formula disagrees with the simulated run, or whose
+/// answer can be guessed.
 pub(crate) fn prove(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) {
     let (Some(source), Some((topic, id_spans)), Some(system)) = (
         source(files, lesson),

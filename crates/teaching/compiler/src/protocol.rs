@@ -43,7 +43,8 @@ pub(crate) fn install(
 }
 
 fn name_problem(name: &str, taken: &[String]) -> Option<String> {
-    // A lesson's address begins with a digit.
+    // The name becomes a page's address. It must begin with a letter so that it cannot clash with a
+    // lesson's, which begins with a digit.
     if !is_name(name) || name.len() > NAME_MAX || !name.starts_with(char::is_alphabetic) {
         return Some(format!(
             "a protocol's name must be a letter and up to {} more characters from a-z 0-9 - _",
@@ -68,8 +69,8 @@ fn read(_: &str, source: &Source, diagnostics: &mut Diagnostics) -> Option<Proto
     None
 }
 
-/// The names of a protocol's `@eventually` and `@checker` functions, which a run knows only once
-/// its program has loaded.
+/// The names of a protocol's `@eventually` and `@checker` functions. They are read from its source,
+/// because a run knows them only once its program has loaded.
 #[derive(Default)]
 pub(crate) struct Checks {
     pub liveness: Vec<String>,

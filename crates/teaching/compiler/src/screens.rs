@@ -14,7 +14,8 @@ use faultline_view::paint::paint_untitled;
 use faultline_view::picture::{Stage, legend};
 use faultline_view::{View, comparison, legibility, mechanism};
 
-/// How many earlier moments of a step's run are painted, as playing shows them.
+/// How many moments before the cursor are also painted, because the reader sees such frames while
+/// the run plays.
 const EARLIER_MOMENTS: u64 = 5;
 
 /// The smallest stage that the page has on a screen, in the units of its pictures. A browser test
@@ -43,8 +44,10 @@ const fn screen(name: &'static str, widths: (f32, f32), height: f32, magnified: 
     }
 }
 
-/// Windows of 1366x680, 390x750 and 1920x1080, and presenter mode at 1280x720. The column of tools
-/// takes width from the stage, except on a phone; in presenter mode, the stage is drawn smaller.
+/// The screens that are checked: windows of 1366x680, 390x750 and 1920x1080, and presenter mode at
+/// 1280x720. Each `-panel` entry has the column of tools open, which narrows the stage. A phone
+/// needs no such entry, since its stage keeps its width. In presenter mode, the stage is drawn
+/// smaller.
 pub const SCREENS: [Screen; 6] = [
     screen("laptop", (1278.0, 800.0), 390.0, 1.0).with_workspace(570.0, 280.0),
     screen("laptop-panel", (984.0, 610.0), 390.0, 1.0).with_workspace(570.0, 280.0),
@@ -116,8 +119,8 @@ impl Screen {
         let size = Size::new(width, if is_phone { 38.0 } else { 22.0 });
         let mut list = DisplayList::new();
         paint_untitled(&legend(view)?, size, &mut list);
-        // A picture too short for its only row drops that row silently, so report the omission
-        // here.
+        // If the canvas is too short for the legend's only row, nothing is painted and no omission
+        // is recorded. Record one here, so that the legibility check fails.
         if list.shapes().is_empty() {
             list.omit("the legend");
         }
@@ -174,7 +177,8 @@ pub fn views(session: &Session) -> Vec<View> {
         .collect()
 }
 
-/// Like [`views`], on the scale that the step shares with the steps that it is compared with.
+/// Like [`views`], but if the step is one of several that compare settings, its charts get the
+/// vertical axes that those steps share.
 pub(crate) fn compared_views(session: &Session) -> Vec<View> {
     let others = session.results_of(session.compared_steps(session.step_index()));
     let mut views = views(session);
@@ -197,8 +201,8 @@ pub(crate) fn mechanism_texts(session: &Session) -> Vec<String> {
     crate::scene::texts(&list)
 }
 
-/// The followed pane at a few moments before the cursor, each with a message in flight if one is
-/// sent soon enough.
+/// Views of the followed pane at a few moments before the cursor. Each is moved on until a message
+/// is in flight, if one is sent soon enough.
 pub fn earlier_views(session: &Session) -> Vec<(Time, View)> {
     let mut lab = session.lab(session.followed_pane()).clone();
     let end = session.now();

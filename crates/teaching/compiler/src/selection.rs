@@ -150,8 +150,8 @@ impl Selection {
         CourseFile::of(if is_built_in { &self.base } else { &self.files })
     }
 
-    /// The tracks of earlier releases, if the course names any of them. Such a course was planned
-    /// around that order of study, so it keeps all of it.
+    /// The tracks of earlier releases, or none unless the course names one of them. A course that
+    /// does was planned around the old order of study, so it gets all of the old tracks.
     pub(crate) fn former_tracks(&self) -> Vec<Track> {
         let own_file = CourseFile::of(&self.files);
         let mut named = self.names.clone();
@@ -229,7 +229,8 @@ impl Selection {
         }
     }
 
-    /// Turns a lesson's links to omitted lessons, and such prerequisites, into text.
+    /// Replaces a lesson's links to lessons that the course leaves out with plain text.
+    /// Prerequisites that are left out are named in the introduction instead.
     pub(crate) fn unlink_omitted(&self, lesson: &mut Lesson) {
         let omitted = &self.known() - &self.slugs();
         let mut unlink = |inlines: &mut Vec<Inline>| {

@@ -21,7 +21,7 @@ use crate::{goals_of, is_withheld, sweeps_of};
 /// The most events in a whole run, over all its panes, for it to be recomputed while a slider is
 /// dragged.
 const QUICK_EVENTS_MAX: u64 = 50_000;
-/// The most characters of a label, which stands beside the track on a phone.
+/// The most characters in a slider's label, which must fit beside the slider on a phone.
 const MAX_LABEL: usize = 30;
 
 /// The sliders of a lesson that was compiled from these files, in the order of its steps.
@@ -38,7 +38,8 @@ pub fn sliders_of(files: &Files, lesson: &Lesson) -> Vec<StepSlider> {
     let article = article.unwrap_or_default();
     let rules = Rules::new(files, lesson, manifest.steps.get_ref());
     let slider = |(index, step): (usize, &Step)| {
-        // Edits may have added this step, or skipped earlier ones.
+        // Find the step's entry by id rather than by index, because an instructor's edits may have
+        // added this step or skipped earlier ones.
         let mut entries = rules.entries.iter();
         let entry = entries.find(|entry| *entry.id.get_ref() == step.id)?;
         let run = lesson.moment(index);
@@ -168,8 +169,9 @@ impl<'a> Rules<'a> {
     }
 }
 
-/// Whether the run's program, if it has one, is the lesson's. A site without solutions has a
-/// stand-in for some, which can only replay the lesson's own runs.
+/// Whether the source of the run's program, if it has one, is among the lesson's published files. A
+/// site without solutions replaces some programs with placeholders. Those can only replay the
+/// lesson's own runs, so they cannot follow a slider.
 fn is_published(files: &Files, lesson: &Lesson, run: &Run) -> bool {
     let folder = format!("{}/", lesson.slug);
     let mut lesson_files = files.iter().filter(|(path, _)| path.starts_with(&folder));

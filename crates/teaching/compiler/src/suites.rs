@@ -72,7 +72,8 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
     let Some(source) = &folder.tests else {
         return Vec::new();
     };
-    // Edits may span lines, and must match programs whatever the file's line endings are.
+    // Normalise the line endings, as is done for programs. A variant's `edits` are
+    // search-and-replace pairs that may span lines, and would otherwise fail to match.
     let text = normalize(source.text);
     let source = &Source {
         text: &text,
@@ -105,7 +106,8 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
             (&mut suite.wrong, WRONG_START),
             (&mut suite.right, RIGHT_START),
         ] {
-            // Files named after the convention need no entry.
+            // A `wrong-` or `right-` file that `tests.toml` does not mention is added as a variant
+            // automatically.
             let files = folder
                 .programs
                 .keys()
@@ -126,8 +128,8 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
                 }
             }
         }
-        // Refuse limits that are written directly in a scenario, because they would bypass the
-        // checks on `[suites.explore]`.
+        // `[suites.explore]` is stored as `explore.` lists in a scenario's `pick`. Refuse such
+        // lists if the author wrote them directly, because they would bypass that table's checks.
         if let Some(hand_written) = suite
             .scenarios
             .iter()
@@ -141,7 +143,8 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
                 Ok(scenarios) => suite.scenarios.extend(scenarios),
                 Err(problem) => {
                     (reporter.diagnostics).add(source, table.span(), problem.to_string());
-                    // Its requirements may name the scenarios that are now missing.
+                    // Skip the suite's other checks. Its requirements may name the scenarios that
+                    // could not be generated, which would give spurious errors.
                     continue;
                 }
             }

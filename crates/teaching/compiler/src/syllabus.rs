@@ -9,8 +9,9 @@ use faultline_parser::{Diagnostics, Files, Source};
 use crate::Selection;
 use crate::draft::Draft;
 
-/// Checks that numbers put the folder's own lessons in order within each track. Any other clash is
-/// allowed, so that a new built-in lesson cannot break somebody's course.
+/// Checks that no two of the folder's own lessons in one track have the same number, since numbers
+/// determine their order. A clash across tracks is allowed, and so is one with a built-in lesson,
+/// so that a new built-in lesson cannot break somebody's course.
 pub(crate) fn check_numbers(
     folders: &[Folder],
     selection: &Selection,
@@ -89,8 +90,9 @@ pub(crate) fn assign_track(
     }
 }
 
-/// Checks that each lesson's prerequisites exist and come before it. An included lesson cannot be
-/// edited, so it just loses those that the course puts later.
+/// Checks that each lesson's prerequisites exist and come before it. The course's author cannot
+/// change an included built-in lesson, so for such a lesson a failing prerequisite is dropped
+/// instead of reported.
 pub(crate) fn check_prerequisites(
     course: &mut Course,
     drafts: &[Draft],

@@ -49,8 +49,8 @@ impl Cause {
         };
         let added = only_in(&new.commands, &old.commands);
         let removed = only_in(&old.commands, &new.commands);
-        // A change of settings or seed can move commands to other nodes, which does not count as a
-        // separate change.
+        // A change of settings or seed can move commands to other nodes, which shows up as commands
+        // both removed and added. Only a net gain means that the reader has also added one.
         let has_own_commands = added.len() > removed.len();
         Some(match (&added[..], &removed[..]) {
             _ if old.code != new.code => Self::Program,

@@ -26,7 +26,7 @@ pub struct Demo {
     pub system: &'static str,
     /// One sentence on what the stage shows.
     pub introduction: &'static str,
-    /// The time at which the run is first shown, which also makes a good still.
+    /// The time at which the run is first shown. It is chosen to look good as a static picture too.
     pub start: Time,
     /// Virtual seconds per real second.
     pub speed: f64,

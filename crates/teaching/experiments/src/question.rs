@@ -10,7 +10,8 @@ use crate::topics;
 /// A change to the playground's opening run.
 #[derive(Debug, PartialEq)]
 pub struct Question {
-    /// Completes both "What happens if …?" and "If …, ", as "there are 1,000 nodes" does.
+    /// A clause such as "there are 1,000 nodes". It must fit both the question, "What happens if
+    /// …?", and the start of the answer, "If …, ".
     pub condition: &'static str,
     /// Turns the opening run into the one that the answer is compared with.
     pub(crate) baseline: Changes,
@@ -18,7 +19,7 @@ pub struct Question {
     pub(crate) change: Changes,
 }
 
-/// Parameters to set, and commands to add after their times in milliseconds.
+/// Parameters to set, and commands to add. Each command is preceded by its time in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Changes {
     pub params: &'static [(&'static str, &'static str)],
@@ -58,7 +59,8 @@ impl Question {
     /// The run before the change, and the run after it.
     pub fn runs(&self, system: &'static SystemInfo) -> [Run; 2] {
         let fitted = |changes: &Changes, from: &Run| {
-            // The commands so far follow their nodes if the cluster changes size.
+            // Set the parameters first. If they resize the cluster, adapt the existing commands to
+            // its new nodes, and only then add the new commands.
             let resized = Changes::params(changes.params).applied_to(from.clone());
             let resized = faultline_session::fitted_to_cluster(system, from, resized);
             Changes::commands(changes.commands).applied_to(resized)

@@ -36,7 +36,8 @@ pub struct Sentence {
     pub result: String,
     /// The first invariant that the run violates.
     pub violation: Option<Violation>,
-    /// For the headline, such as "with a fanout of 1"; may be empty.
+    /// The setting before the change, such as "with a fanout of 1". The headline shows it after the
+    /// earlier run's figure. It may be empty.
     pub circumstance: String,
 }
 
@@ -197,7 +198,8 @@ fn from_headline(after: &Lab, before: Option<&Lab>) -> Finding {
         format!("That takes {messages}.")
     };
     Finding {
-        // A headline may be a phrase or a whole clause, and either can follow a colon.
+        // Introduce the headline with a colon, which is grammatical whether it is a phrase or a
+        // whole clause.
         effect: format!("the result after {end} is: {}{contrast}", now.brief()),
         detail,
     }

@@ -21,7 +21,8 @@ struct PaneSummary {
     results: View,
     /// The sentence for this pane alone, if the change has affected it and others too.
     sentence: Option<Sentence>,
-    /// The mechanism's readings at the end of the run, and those of the run before.
+    /// The named quantities that the mechanism shows at the end of this run, and at the end of the
+    /// run before.
     readings: [Vec<(Label, f64)>; 2],
 }
 
@@ -94,7 +95,8 @@ impl Summary {
     }
 
     /// A pane's view at the cursor, with the earlier run's readings added to its mechanism. Those
-    /// are final readings, so this returns none until the mechanism shows its own final readings.
+    /// were taken at the end of that run, so for a fair comparison this returns `None` until the
+    /// mechanism has reached its own final readings.
     pub fn mechanism(&self, pane: usize, at_cursor: &View) -> Option<View> {
         let [final_readings, earlier] = &self.panes[pane].readings;
         if earlier.is_empty() || at_cursor.mechanism.readings() != *final_readings {

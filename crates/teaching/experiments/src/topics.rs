@@ -15,11 +15,12 @@ use crate::Question;
 
 /// The part of an experiment that is specific to one system.
 pub(crate) trait Topic {
-    /// Four or five first experiments.
+    /// The four or five "What happens if" questions that the playground offers as first
+    /// experiments.
     fn questions(&self) -> &'static [Question];
 
-    /// A parameter's value as it follows "with", such as "a fanout of 2" or "1,000 nodes". With
-    /// none, the control's label is used.
+    /// A phrase for a parameter's value that can follow "with", such as "a fanout of 2" or "1,000
+    /// nodes". If this returns `None`, the caller builds one from the parameter's label.
     fn phrase(&self, param: &str, value: Value) -> Option<String>;
 
     /// The word for the nodes that can be added.

@@ -42,8 +42,8 @@ pub const MAX_ROWS: u64 = 100_000;
 pub const MAX_CELLS: usize = 2_000_000;
 /// The maximum number of entries in a ShiViz log, which is more than ShiViz can draw.
 pub const MAX_LOG_ENTRIES: usize = 500_000;
-/// The maximum total size of a ShiViz log's vector clocks. Entries are held in memory, and written,
-/// each with its host's name.
+/// The maximum number of components in all of a ShiViz log's vector clocks together. Every clock is
+/// held in memory, and each component is written out with its host's name.
 pub const MAX_CLOCK_CELLS: usize = 5_000_000;
 
 /// The form of an export.
@@ -64,7 +64,7 @@ pub enum Format {
         /// metric once, at the cursor.
         every: Option<Span>,
     },
-    /// The run itself, to be opened again: what a link holds, for people to read and keep.
+    /// The run itself, to be opened again. It holds the same data as a link, in a readable form.
     RunFile,
 }
 
@@ -113,7 +113,7 @@ pub enum ExportError {
     /// The run could not be rebuilt for replay.
     #[error("the run could not be restarted: {0}")]
     Again(#[from] RunError),
-    /// The run left more trace entries at once than are kept.
+    /// The run wrote more trace entries between two reads than a lab keeps, so some were dropped.
     #[error("entries {from} to {to} are missing from the trace")]
     Gap {
         /// The first that is missing.

@@ -17,8 +17,9 @@ use crate::layout::quoted;
 use crate::replay::Replay;
 use crate::{ExportError, MAX_CLOCK_CELLS, MAX_LOG_ENTRIES, Progress};
 
-/// ShiViz takes a file's first line as the expression that parses it, and the second as the
-/// delimiter between executions, of which there is none.
+/// ShiViz reads a file's first line as the regular expression that parses its entries, and the
+/// second as the delimiter between executions. That line is blank, because the log has only one
+/// execution.
 const HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
 /// The host for entries that belong to no node, such as commands and network changes.
@@ -59,7 +60,8 @@ impl Log {
     }
 }
 
-/// The clocks of all entries so far: any of them may be the cause of one to come.
+/// The vector clocks of all entries so far. All are kept, because any entry may be the cause of a
+/// later one.
 #[derive(Default)]
 struct Clocks {
     /// Hosts in the order in which they first act.

@@ -270,8 +270,9 @@ fn heading_note(first: &str) -> Option<String> {
     })
 }
 
-/// A note that separators were kept as part of the keys, if every line has one. A table looks the
-/// same as a list of composite keys.
+/// If every line contains a comma, or every line a semicolon, returns a note that these were kept
+/// as part of the keys. The file may be a table, but that cannot be told from a list of composite
+/// keys.
 fn columns_note(text: &str) -> Option<String> {
     let (_, name) = SEPARATORS.into_iter().find(|(separator, _)| {
         let mut rows = non_blank_lines(text).map(|line| line.trim_matches(*separator));

@@ -117,7 +117,7 @@ impl Setup {
         Ok(format!("{ADDRESS}?{QUERY}{VERSION}.{body}"))
     }
 
-    /// The page's own address, which has the learner's keys if they fit.
+    /// The address for the browser's address bar. It includes the learner's own keys if they fit.
     pub fn to_page_address(&self) -> String {
         let address = self.to_address(true).or_else(|_| self.to_address(false));
         address.unwrap_or_else(|_| ADDRESS.to_owned())

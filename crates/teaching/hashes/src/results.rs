@@ -21,7 +21,7 @@ pub(crate) enum Input {
     Keys,
     /// The labels of the ring's virtual nodes.
     Labels,
-    /// The keys of the avalanche test.
+    /// The inputs of the avalanche test: sample keys, each followed by slightly changed copies.
     Probes,
     /// The key on the *One key* tab.
     Key,

@@ -89,8 +89,9 @@ impl Incident {
 
 impl Shift {
     /// One of the charts of [`Incident::dashboards`], with the cursor at a moment. Actions are
-    /// marked with their numbers in the timeline. Its lines are named by [`Self::readings`], since
-    /// labels with changing values would keep resizing the plot.
+    /// marked with their numbers in the timeline. The lines have no labels, because labels that
+    /// show changing values would keep resizing the plot. [`Self::readings`] supplies a legend
+    /// instead.
     pub fn chart(&self, index: usize, now: Time) -> Chart {
         let panel = &self.incident.charts[index];
         let horizon = self.horizon(now);

@@ -1,9 +1,10 @@
 //! Incidents: lessons in which the learner is on call; see `docs/goals.md`.
 //!
-//! An incident's three acts are ordinary [goals](faultline_goals). An [`Incident`] adds the
-//! monitoring: it [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts,
-//! the timeline, the logs and the score for any moment. Since it only observes, nothing in
-//! `incident.toml` can script an outcome.
+//! An incident has three parts, in which the learner diagnoses the cause, responds, and then tunes
+//! the system. Each is an ordinary [goal](faultline_goals). An [`Incident`] adds the monitoring: it
+//! [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts, the timeline,
+//! the logs and the score for any moment. Since it only observes, nothing in `incident.toml` can
+//! script an outcome.
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 
@@ -120,8 +121,8 @@ impl Incident {
     }
 }
 
-/// The named runs with which an attempt at a response is compared. A goal whose solution is
-/// withheld has no reference remedy.
+/// The runs with which the learner's response is compared, each with its name: doing nothing, and
+/// the goal's solution. The second is left out if the site withholds solutions.
 pub fn benchmarks(response: &Goal) -> Vec<(&'static str, Run)> {
     let remedy = response
         .run_of(&response.solution)

@@ -96,8 +96,8 @@ pub enum EntryKind {
 }
 
 impl Incident {
-    /// Samples a session's run as far as that is recorded. Secret events are left out up to the
-    /// step of the diagnosis.
+    /// Samples as much of a session's run as has been recorded. Events marked `secret` stay hidden
+    /// until the learner is past the diagnosis step.
     pub fn observe(&self, session: &Session) -> Shift {
         let mut shift = Shift {
             incident: self.clone(),
@@ -139,8 +139,8 @@ impl Incident {
 }
 
 impl Shift {
-    /// Adopts the changes in a session, which must need no recording. Samples from before
-    /// the change stay.
+    /// Updates the shift after a session's run has changed, keeping the samples from before the
+    /// change. The session must not be waiting for a recording.
     pub fn follow(&mut self, session: &Session) {
         let run = session.edits();
         let end = session.recorded_until();
@@ -153,7 +153,8 @@ impl Shift {
         let mut ahead = steps.iter().skip_while(|step| step.id != session.step_id());
         self.hides_secrets = ahead.any(|step| step.id == *diagnosis);
         self.is_on_call = [diagnosis.as_str(), response].contains(&session.step_id());
-        // A link can make the timeline longer than the lesson's.
+        // A link can make the timeline longer than the lesson's, so widen the interval if necessary
+        // to stay within `MAX_SAMPLES`.
         let every = self
             .incident
             .every
@@ -243,7 +244,8 @@ impl Shift {
     fn measure(&self, scope: &Scope) -> Sample {
         let incident = &self.incident;
         let at = scope.lab.now();
-        // A total that has no value, as while its node is down, stays where it was.
+        // A running total may have no value, for example while its node is down. It then keeps its
+        // value from the previous sample.
         let (failed, lost) = self
             .samples_to(at)
             .last()
@@ -340,7 +342,8 @@ impl Shift {
             EntryKind::Recovery,
             "The service is healthy again.",
         );
-        // An event that an action brings about at once belongs after it.
+        // From the takeover on, sort events after the other entries with the same time, so that an
+        // action comes before any event that it causes at once.
         entries.sort_by_key(|entry| {
             (
                 entry.at,

@@ -3,13 +3,13 @@
 //! | file | contents |
 //! | --- | --- |
 //! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title, then the roadmap |
-//! | `titles.json` | by lesson or system: its title, to be read while the page loads, and the parts of the program and the protocol to prefetch |
+//! | `titles.json` | by lesson or system: its title, to be read while the page loads, and the WebAssembly modules and the protocol to prefetch |
 //! | `SLUG.txt` | a line with the subtitle, then a lesson's first narration or a system's summary, for the same purpose |
-//! | `SLUG.bin` | a lesson with its options as they are shown, where they were written, how many sentences its lead-in shows, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, the size of its main part, what the page needs of its edits, its sliders and its captions |
+//! | `SLUG.bin` | a lesson with its options in the order shown, their original order, how many sentences its lead-in shows, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, the size of its main part, what the page needs of its edits, its sliders and its captions |
 //! | `SLUG.goals.bin` | its goals |
 //! | `SLUG.incident.bin` | its monitoring and post-mortem, if it is an incident |
 //! | `SLUG.questions.bin` | its closing questions |
-//! | `SLUG.sweeps.bin` | those sweeps |
+//! | `SLUG.sweeps.bin` | the sweeps that its steps show |
 //! | `SLUG.tests.json` | the test suites of its exercises |
 //! | `SLUG.thumbnail.svg` | its picture in the gallery of articles |
 //! | `SYSTEM.programs.bin` | the programs of a playground's scenarios |
@@ -184,8 +184,9 @@ fn annotations(applied: &Applied, lesson: &Lesson) -> Option<Annotations> {
     })
 }
 
-/// The course as the search indexes it. Search results quote a lesson's text, so an incident is cut
-/// off at its diagnosis and has no debrief.
+/// The course as the search indexes it. Search results quote a lesson's text, which could give an
+/// answer away. An incident is therefore cut off before its diagnosis step and a design brief after
+/// its own step, and both lose their recap.
 fn without_spoilers(sources: &Files, course: &Course) -> Course {
     let mut course = course.clone();
     for lesson in &mut course.lessons {
@@ -205,8 +206,8 @@ fn without_spoilers(sources: &Files, course: &Course) -> Course {
     course
 }
 
-/// An entry of `titles.json`: the title, the parts of the program that the first stage needs, and the
-/// name of its protocol if that is written in Python.
+/// An entry of `titles.json`: the title, the WebAssembly modules to prefetch for the first stage,
+/// and the name of the protocol if that is written in Python.
 type Preview<'a> = (&'a str, Vec<String>, Option<&'a str>);
 
 fn preview<'a>(title: &'a str, system: &'a str, is_protocol: bool, has_code: bool) -> Preview<'a> {

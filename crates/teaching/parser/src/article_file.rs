@@ -65,7 +65,7 @@ pub fn path(slug: &str) -> String {
 }
 
 impl Plan {
-    /// A step's id where it stands in the file.
+    /// A step's id as a key of `steps`, with its position in the file.
     pub fn key(&self, step: &str) -> Option<&Text> {
         self.steps.get_key_value(step).map(|(key, _)| key)
     }

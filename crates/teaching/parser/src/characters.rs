@@ -45,8 +45,9 @@ pub(crate) fn invalid(text: &str, error_at: usize) -> Option<(usize, String)> {
         .then(|| (found.at, format!("this is {description}")))
 }
 
-/// A note for an error message about a string with a deceptive character: the string at the
-/// message's span, or one that it quotes.
+/// A note to append to an error message, naming a deceptive character that may have caused the
+/// error. The character must be in a string that contains the error's position, or be quoted in the
+/// message.
 pub(crate) fn note(text: &str, span: &Range<usize>, message: &str) -> Option<String> {
     find_unusual(text).into_iter().find_map(|found| {
         let string = found.string?;

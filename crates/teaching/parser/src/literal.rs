@@ -1,9 +1,10 @@
 //! Preserves characters that Markdown would take for markup, such as the asterisks in `2*4*10`.
 //!
-//! CommonMark allows emphasis inside a word, but not around a quotation in a script without spaces.
-//! Texts about computing need the opposite on both counts. Before the text is parsed, each sign
-//! that is meant literally is replaced by a control character, which the Markdown reader then
-//! [changes back](restored).
+//! CommonMark reads asterisks inside a word as emphasis, which spoils formulas. It also fails to
+//! see emphasis around a quotation in a script without spaces, such as Chinese. Both are corrected
+//! before the text is parsed: padding is added to such emphasis, and each sign that is meant
+//! literally is replaced by a control character, which the Markdown reader then [changes
+//! back](restored).
 
 use std::ops::Range;
 
@@ -135,7 +136,8 @@ fn passages(source: &str) -> Vec<Passage> {
     let mut is_verbatim = false;
     let mut is_cell = false;
     let parser = Parser::new_ext(source, Options::ENABLE_TABLES);
-    // A link's definition has no event, so a paragraph that looks like one would vanish.
+    // The parser emits no event for a link reference definition, so a line that only looks like one
+    // would vanish. Treat each as a passage of text, unless it leads to an https address.
     for (_, definition) in parser.reference_definitions().iter() {
         passages.extend((!definition.dest.starts_with("https://")).then(|| Passage {
             span: definition.span.clone(),
@@ -194,7 +196,8 @@ impl AsteriskRun {
         let Self { before, after, .. } = *self;
         let follows_operand = before.is_alphanumeric() || ")]}|%!`$€£°′）".contains(before);
         let precedes_operand = after.is_alphanumeric() || "([{|-−+√`$€£（".contains(after);
-        // Chinese has no spaces, and Arabic joins its particles to the next word.
+        // An asterisk that touches letters on both sides can still be emphasis if one of them is
+        // caseless, because Chinese has no spaces and Arabic joins its particles to the next word.
         let is_emphasis = if self.span.len() == 1 {
             self.enters_latin_word()
         } else {

@@ -18,7 +18,7 @@ pub type Text = Spanned<String>;
 /// Names with values, each with its place.
 pub type Settings = BTreeMap<Text, Spanned<Scalar>>;
 
-/// The first `format` that a lesson may state; the two before it had no such field.
+/// The lowest `format` that a lesson may state. Formats 1 and 2 had no such key.
 pub const STRICT_FORMAT: u32 = 3;
 /// The `format` in which a step shows one picture, and lint checks its text against that picture.
 pub const ONE_PICTURE_FORMAT: u32 = 5;
@@ -162,7 +162,8 @@ pub struct StepEntry {
     pub options: Vec<Text>,
     /// One of the options.
     pub answer: Option<Text>,
-    /// Whether the options are shown shuffled or as written; by default their words decide.
+    /// Whether the options are shown shuffled or as written. By default they are shuffled unless
+    /// their wording implies an order, as amounts do.
     pub shuffle: Option<bool>,
     /// Whether the step is an exercise, which the learner completes by writing a program. The
     /// solution must complete it too.
@@ -303,10 +304,11 @@ pub struct CheckEntry {
     pub metric: Text,
     pub is: Comparison,
     pub value: Spanned<Scalar>,
-    /// The check holds before the step's action too, and is there to still hold after it.
+    /// Whether the check is expected to hold before the step's action too. It then confirms that
+    /// the action leaves it true.
     #[serde(default)]
     pub already: bool,
-    /// The message for a program's author, with the measured value and the goal.
+    /// The message shown to the learner about their program, with the measured value and the goal.
     pub says: Option<Text>,
 }
 

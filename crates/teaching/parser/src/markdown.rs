@@ -264,7 +264,8 @@ impl<'a> Reader<'a> {
         span: Range<usize>,
         diagnostics: &mut Diagnostics,
     ) -> String {
-        // The site has no copy of the manual, but its page `#/test` covers the same ground.
+        // The site has no copy of `docs/nodes.md`, so link to its page `#/test`, which covers the
+        // same ground.
         if to == "../../docs/nodes.md" {
             return "test".to_owned();
         }

@@ -102,7 +102,8 @@ pub fn check_manifest(
     }
 }
 
-/// The checks that need neither the systems nor the course, so that a caller need not link those.
+/// The checks that need neither the systems nor the course. They are separate so that a caller that
+/// uses only these does not link in every system's code.
 pub fn check_alone(manifest: &Manifest, folder: &Folder, diagnostics: &mut Diagnostics) {
     code::check_files(manifest, folder, diagnostics);
     let mut rules = Rules {

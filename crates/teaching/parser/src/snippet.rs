@@ -8,7 +8,8 @@ use crate::diagnostic::{Diagnostics, Source};
 pub use crate::literal::{could_be_markup, for_file};
 use crate::markdown::{Part, Reader};
 
-/// How deep markup may nest. The reader recurses, and a link can bring any text.
+/// How deep markup may nest. The reader is recursive and the text may come from an untrusted link,
+/// so without a limit it could overflow the stack.
 const MAX_NESTING: usize = 24;
 
 /// Reads paragraphs, lists and the like, whose links may lead to lessons with these slugs.

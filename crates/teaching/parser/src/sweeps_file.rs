@@ -139,7 +139,8 @@ pub enum Statistic {
     Theory,
 }
 
-/// The steps that a folder's file names, before there is a lesson to check them against.
+/// The ids of the steps named in a folder's `sweeps.toml`. They are not validated, because the
+/// lesson has not been assembled yet.
 pub(crate) fn steps_in(folder: &Folder) -> Vec<Text> {
     let file = folder
         .sweeps

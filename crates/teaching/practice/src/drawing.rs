@@ -249,8 +249,9 @@ impl Kind {
         mistakes
     }
 
-    /// The options of a vote on a number. They are shuffled, because a kind's mistakes tend to lie on
-    /// the same side of the answer every time.
+    /// The options for a class vote on a numeric problem: the answer and the usual mistakes. They
+    /// are shuffled rather than sorted, because a kind's mistakes tend to lie on the same side of
+    /// the answer every time, so its position would give it away.
     fn numeric_options(
         &self,
         id: &ProblemId,

@@ -38,7 +38,8 @@ pub struct Kind {
     pub step: Option<String>,
     /// The numbers, and the run that they describe.
     pub draw: Draw,
-    /// Named expressions for the run's random outcomes, evaluated at `until`.
+    /// Named expressions that read what happened by chance in the run. They are evaluated at
+    /// `until`.
     pub observed: Vec<(String, Expr)>,
     /// Conditions on the run. Conditions on the numbers alone are in `draw`, where they are quicker
     /// to check.

@@ -1,8 +1,9 @@
 //! Practice problems; see `docs/practice.md`. This crate is internal, and may change in any release.
 //!
-//! A [`Kind`] of problem is data in a lesson's folder. With a seed it gives a [`Problem`], which is a
-//! `decide` goal with one question. The textbook rule is that goal's solution and the usual mistakes
-//! are its other choices, so the judge of goals compares every answer with the run itself.
+//! A [`Kind`] of problem is a template in a lesson's folder. With a seed it gives a [`Problem`],
+//! which is a `decide` goal with one question. The answer from the textbook formula is that goal's
+//! solution, and the usual mistakes are its other choices. Every answer is therefore judged as any
+//! goal is, against the simulated run.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

@@ -104,7 +104,8 @@ pub fn prove(
 
 fn winning_guesses(problem: &Problem) -> Vec<String> {
     let mut guesses = vec![format!("answering {:?}", problem.right_option().label)];
-    // The options of a vote on a number are shuffled already.
+    // Guessing by position applies only to the author's choices. A numeric problem's options are
+    // shuffled.
     if problem.unit.is_none() {
         guesses.push(format!("picking choice {}", problem.answer + 1));
         if problem.answer + 1 == problem.options.len() {

@@ -59,7 +59,8 @@ pub fn read(text: &str, unit: &str, question: &str) -> Result<f64, TypingError> 
     let number = number.ok_or(TypingError::NotANumber)?;
     let factor = factor(&suffix.trim().to_lowercase(), unit, question);
     let factor = factor.ok_or_else(|| TypingError::Unit(suffix.trim().to_owned()))?;
-    // Converting a unit leaves an error in the last digit. Adding zero turns -0 into 0.
+    // Round to nine decimals, to remove the floating-point error from converting the unit. Adding
+    // zero turns -0 into 0.
     Ok((number * factor * 1e9).round() / 1e9 + 0.0)
 }
 

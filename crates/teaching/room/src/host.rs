@@ -60,8 +60,9 @@ impl Host {
         self.awaiting_receipt.insert(device.to_owned());
     }
 
-    /// Returns the snapshot to store, if anything has changed. If storing fails, begin again later
-    /// without finishing: devices repeat their requests.
+    /// Returns the snapshot to store, if anything has changed. If storing fails, skip
+    /// `finish_commit` and call this again later. The receipts of the failed commit are lost, but
+    /// devices repeat their requests until they get one.
     pub fn begin_commit(&mut self) -> Option<String> {
         let with_receipt = |device: String| {
             let receipt = self.room.receipt(&device);

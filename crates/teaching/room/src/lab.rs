@@ -1,4 +1,5 @@
-//! A lab: where each student is, who is waiting for help, and the runs that they have sent.
+//! A lab, in which students work through a lesson on their own devices. It tracks where each
+//! student is, who is waiting for help, and the runs that they have sent.
 //!
 //! A device always reports its whole state, so a lost report is made good by the next, and a
 //! repeated one changes nothing. All times are on the instructor's clock.
@@ -54,7 +55,8 @@ pub enum Command {
     End,
 }
 
-/// The lab's public state. Tickets are random, and mean something only to their owners.
+/// The lab's public state. A *ticket* is the random id of a student's request, so only its owner
+/// can tell whose it is.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Announcement {

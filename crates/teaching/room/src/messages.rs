@@ -59,7 +59,8 @@ pub struct Shown {
     pub phase: Phase,
     /// The correct options; empty until the answer is revealed.
     pub correct: Vec<u8>,
-    /// The option that was played in a decision; `None` until the answer is revealed.
+    /// For a question that decides what the run does next, the option that was played; `None` until
+    /// the answer is revealed.
     pub played: Option<u8>,
 }
 
@@ -103,7 +104,8 @@ pub struct LabReport {
 pub struct Receipt {
     /// False if the room is full or locked.
     pub admitted: bool,
-    /// The current announcement's revision, with which a latecomer can detect a replayed one.
+    /// The current announcement's revision. A device that has just joined compares its announcement
+    /// with this, to detect an old one that has been replayed.
     pub revision: u64,
     /// Ballots up to this number have been counted or refused, for good.
     pub ballot: u64,

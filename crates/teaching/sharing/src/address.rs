@@ -41,8 +41,8 @@ pub enum Address {
     Lesson {
         /// E.g. "05-sharding".
         slug: String,
-        /// The run's code as it stands in the address; read by [`Address::run`], so that a
-        /// damaged one still opens its lesson.
+        /// The encoded run, as it stands in the address. It is decoded only later, by
+        /// [`Address::run`], so that a link with a damaged run still opens its lesson.
         code: Option<String>,
         /// A story's code as it stands in the address; read by [`Address::story`].
         story: Option<String>,
@@ -131,7 +131,7 @@ impl Address {
         part_of(fragment, "path=")
     }
 
-    /// The fragment that puts whoever opens it on a path.
+    /// The fragment that opens the course page with one of the course's learning paths selected.
     #[doc(hidden)]
     pub fn of_path(id: &str) -> String {
         format!("#/?path={id}")
@@ -160,7 +160,8 @@ impl Address {
         }
     }
 
-    /// The same address in an edited copy, if there is such a code.
+    /// The same address, but opening the edited copy of the lesson that `code` encodes. It is
+    /// unchanged if there is no code.
     #[doc(hidden)]
     #[must_use]
     pub fn with_edits(mut self, code: Option<&str>) -> Address {

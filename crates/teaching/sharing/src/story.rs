@@ -16,7 +16,8 @@ use serde::{Deserialize, Serialize};
 pub const MAX_STORY_STEPS: usize = 8;
 /// The maximum length of a step's note, in characters.
 pub const MAX_NOTE: usize = 1_000;
-/// The id of the step that follows a last question, for its answer.
+/// The id of the extra step that is added when a story ends with a question, so that the answer can
+/// be shown.
 pub(crate) const CLOSING: &str = "closing";
 /// The longest playback from one step to the next, in real seconds.
 const MAX_PLAY_S: f64 = 6.0;
@@ -44,7 +45,8 @@ pub struct StoryStep {
     pub options: Vec<String>,
     /// The index of the right answer.
     pub answer: usize,
-    /// The moment's fingerprint when the author chose it; see [`Story::take_fingerprints`].
+    /// The fingerprint of `moment` at the time when the author chose it; see
+    /// [`Story::take_fingerprints`].
     pub fingerprint: Option<u64>,
 }
 
@@ -214,7 +216,8 @@ fn latest_time_ns(run: &Run) -> u64 {
         .fold(run.at, u64::max)
 }
 
-/// The action that leads from one moment to another: playback if that gets there, or else a jump.
+/// The action that leads from one step's run to the next. It plays forward if the next is a later
+/// point of the same run, perhaps with commands added, and otherwise jumps there.
 fn transition(from: &Run, to: &Run, speed: f64) -> Action {
     let past = |run: &Run| {
         let mut run = Run {

@@ -1,8 +1,9 @@
 //! Finds the slip (a typical beginner's mistake) behind a failure, by experiment.
 //!
-//! The engine suspects slips from a program's structure. Once the suite is over, each is repaired
-//! in turn and the runs are repeated, so that the learner is only shown a repair that works. Advice
-//! that came with an error is tried likewise, and withdrawn if it breaks a run that passed.
+//! The engine lists suspected slips, judging by a program's structure. Once the suite is over, each
+//! is repaired in turn and the runs are repeated, so that the learner is only shown a repair that
+//! works. If an error message already includes advice from the engine, that repair is tested in the
+//! same way, and the advice is removed if it breaks a run that passed.
 //!
 //! A *control* is another edit that must fail the tests, such as deleting the suspected code. If a
 //! control passes too, the tests are no evidence for the repair.
@@ -17,11 +18,11 @@ use faultline_run::slip::{Confidence, Slip, with_stop};
 use crate::case::Case;
 use crate::judge::{Outcome, Subject};
 
-/// The run budget, in addition to three passes over the suite: one for an insufficient repair, one
-/// for a sufficient one, and one for a control.
+/// The search may make this many runs on top of three passes over the suite. Those passes allow for
+/// one repair that is insufficient, one that is sufficient, and one control.
 const EXTRA_RUNS: usize = 40;
-/// The longest program in which slips are guessed at. A longer one is past the first exercises, and
-/// has too many operators to try.
+/// The most lines that a program may have for the weakest suspicions (`Confidence::Possible`) to be
+/// tried. A longer program is past the first exercises, and has too many operators to try changing.
 const GUESSING_LINES_MAX: usize = 80;
 /// The sentence appended to advice whose repair broke no passing run, but left a run failing.
 const INSUFFICIENT_NOTE: &str = "That alone does not make the tests pass.";
@@ -119,8 +120,8 @@ impl Adviser {
             |failure: &Failure| trial.is_sufficient || failure.rank() == failed.rank();
         for failure in failures.filter(|failure| is_explained(failure) && !has_advice(failure)) {
             failure.found.extend([" ", &with_stop(&trial.slip.advice)]);
-            // A partial repair is not called insufficient, since the full repair might have been
-            // enough.
+            // A partial repair applies only part of its advice. If it fails, do not call the advice
+            // insufficient, since following all of it might have been enough.
             if !trial.is_sufficient && !trial.slip.is_partial {
                 failure.found.extend([" ", INSUFFICIENT_NOTE]);
             }
@@ -142,7 +143,8 @@ impl Adviser {
         let mut trial = self.trial.take().or_else(|| {
             let request = case.request(&subject.suite, &subject.code);
             let slip = runner.slip_behind(&request, subject.suite.steps)?;
-            // A partial repair is expected to fail.
+            // Do not test a partial repair. It applies only part of the advice, so it is expected
+            // to fail.
             (!slip.is_partial && failure.found.contains(&slip.advice)).then(|| Trial::new(slip))
         })?;
         let advice = format!(" {}", with_stop(&trial.slip.advice));
@@ -231,7 +233,9 @@ impl Adviser {
                     None => other.found != failure.found,
                 };
             if !is_no_worse {
-                // A run that uses up a limit is too slow to repeat for every guess.
+                // This repair made the run hit a resource limit, and the original failure was an
+                // error. Such runs are too slow to repeat for every guess, so drop the weakest
+                // suspects.
                 if outcome.is_exhausted && failure.kind == Kind::Error {
                     (self.suspects.as_mut()?)
                         .retain(|slip| slip.confidence != Confidence::Possible);
@@ -251,8 +255,8 @@ impl Adviser {
         } else if !trial.is_trying_control {
             return self.start_next_control(trial);
         }
-        // A control that has no runs left has passed them all. The tests then cannot tell it from
-        // the repair, so the trial is dropped.
+        // If no branch above applied, a control has passed every run. The tests then cannot tell it
+        // from the repair, so the trial is dropped.
         Some(())
     }
 

@@ -60,7 +60,8 @@ impl Aftershocks {
     /// together with its repair.
     pub fn inject(&self, lab: &mut Lab, seed: u64, events_max: u64) -> Vec<Vec<TimedCommand>> {
         let (start, end) = (self.window.start.as_nanos(), self.window.end.as_nanos());
-        // Whatever is scheduled for the end of the window must find the cluster repaired.
+        // Finish one time step early, so that the cluster is repaired before any command that is
+        // scheduled for the end of the window.
         let last = end.saturating_sub(TIME_STEP_NS);
         let mut chain = Chain::new(self, lab, seed, events_max);
         if start >= last || chain.targets.is_empty() {
@@ -171,8 +172,8 @@ impl<'a> Chain<'a> {
             FaultKind::Crash => (format!("crash {name}"), format!("restart {name}")),
             FaultKind::Pause => (format!("pause {name}"), format!("resume {name}")),
             _ => {
-                // Putting clients on the node's side gives a deposed leader work that the others
-                // never see.
+                // Put some clients on the isolated node's side. If it is a leader and is deposed,
+                // it then goes on receiving requests that the other nodes never see.
                 let servers = self.lab.fault_targets();
                 let mut side = name.clone();
                 for other in (0..names.len() as u32).map(NodeId) {
@@ -228,8 +229,8 @@ impl<'a> Chain<'a> {
             sender = news.last().copied().or(sender);
             news_left = news_left.saturating_sub(news.len());
             if news_left == 0 {
-                // The length of the vulnerable period is unknown, so delays of all scales are
-                // tried.
+                // It is not known how long the cluster stays vulnerable after the news, so draw the
+                // delay from ranges of very different lengths.
                 let longest = Span::from_nanos(self.max_wait_ns >> self.random.range(1, 7));
                 let delay = self.random.span(Span::ZERO, longest).as_nanos();
                 let then = deadline.min((next + delay + 1).next_multiple_of(TIME_STEP_NS));

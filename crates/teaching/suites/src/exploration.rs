@@ -77,8 +77,8 @@ pub(crate) fn draw(
         }
     };
     let end_ms = end_ms.max(END_MIN_MS);
-    // Deadlines are measured from the last fault or repair, so this `heal` gives them the same
-    // starting point whichever faults a run has.
+    // A suite's deadlines count from the last fault or repair. End every run's faults with a
+    // `heal`, so that they count from `end_ms` whichever faults the run has.
     events.push(event(end_ms, &["heal".to_owned()]));
     let mut scenario = scenario.clone();
     scenario.timeline.splice(position..position, events);

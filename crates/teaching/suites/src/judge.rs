@@ -39,8 +39,9 @@ pub(crate) struct Outcome {
 }
 
 impl Subject {
-    /// Runs a case of a scenario. If `attempt` is given, the random faults of that attempt of the
-    /// suite's fault search are added to the case. So are those of the case's own nemesis.
+    /// Runs a case of a scenario, and adds any random faults to `case`. They come from the suite's
+    /// fault search if `attempt`, the number of the search's try, is given, and otherwise from the
+    /// case's own nemesis.
     pub fn run(
         &self,
         runner: &dyn Runner,
@@ -111,7 +112,8 @@ impl Subject {
             }
         });
         if must_repeat {
-            // A program that drives its run has not seen the new faults, so run it again.
+            // The program inserts commands of its own in reaction to faults, and did so before
+            // these were added. Run it again, now that the case includes them.
             return self.run_and_inspect(runner, scenario, case, None, inspect);
         }
         // If the run was cut short by a violation, report that violation rather than the limit that
@@ -134,8 +136,9 @@ impl Subject {
                 let mut breach = Breach::new(with_stop(&error.message))
                     .on_line(Some(error.line).filter(|line| *line > 0));
                 breach.is_undecided = cause == ErrorCause::Engine;
-                // Locating an error repeats the run. That is too slow after reaching a limit,
-                // unless it was the limit on a single call.
+                // Finding where an error occurred means repeating the run. Skip that if the run hit
+                // a resource limit, because it would be too slow, unless it was only the step limit
+                // of a single call.
                 let is_quick = !is_exhausted || cause == ErrorCause::CallSteps;
                 if has_started && is_quick && !breach.is_undecided {
                     breach = self.locate(runner, case, breach, &error);
@@ -200,8 +203,8 @@ impl Subject {
         let done = runner.run(&request, self.suite.steps, &mut |lab| {
             breach = occasion::locate(breach.clone(), error, lab, until, EVENTS_MAX);
         });
-        // Use the repeated run's message. Only its request includes the random faults, without
-        // which the engine cannot fairly test the advice in that message.
+        // Prefer the repeated run's error message. The engine tests any advice in a message by
+        // rerunning the request, and only this second request includes the random faults.
         if let Some(again) = done.err().filter(|again| again.line == error.line) {
             let [old, new] = [error, &again].map(|error| with_stop(&error.message));
             breach.found = breach.found.replacen(&old, &new, 1);

@@ -1,7 +1,8 @@
 //! Running an exercise's test suite on a learner's program; see `docs/tests.md`.
 //!
 //! [`Testing`] makes one run at a time and keeps a report. The page's worker, `faultline grade` and
-//! the lint all use it, and only counted steps and runs decide a verdict, so they agree.
+//! lint all use it. Its limits count steps and runs rather than real time, so all three reach the
+//! same verdict.
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 

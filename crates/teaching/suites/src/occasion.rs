@@ -15,8 +15,8 @@ pub(crate) fn locate(
     until: Time,
     events_max: u64,
 ) -> Breach {
-    // A program that drives the simulation itself has already left the run at the time of its
-    // failure.
+    // A program that advances the simulation itself has already run by now, so the lab is at the
+    // time of its failure.
     if is_driven(lab) {
         return breach.at(lab.now());
     }

@@ -60,7 +60,8 @@ fn locate(breach: Breach, lab: &Lab, metric: &str) -> Breach {
     let Some(at) = property.and_then(|name| violated_at(lab, name)) else {
         return breach.in_view(StageView::Results);
     };
-    // A client only observes the violation, so blame the server that responded to it.
+    // A client only observes the violation. If the call was a client's, blame the server that sent
+    // the message that it was handling.
     let targets = lab.fault_targets();
     let calls = Call::triggers(lab, at)
         .filter_map(Call::of)

@@ -24,7 +24,8 @@ pub enum RetestError {
     /// The system does not accept its parameters or commands.
     #[error("This case cannot be run: {0}")]
     Invalid(#[from] RunError),
-    /// After the program's edit, a recorded random fault hits a message that the tests never touch.
+    /// The case's random faults name messages by number. After the program's edit, one would
+    /// duplicate a message to a client, which the tests never do.
     #[error("This case no longer applies, because “{0}” now strikes another message.")]
     Outdated(String),
 }
@@ -53,7 +54,8 @@ pub fn retest(
     };
     let outcome = subject.run(runner, &id, &mut case, None);
     if !outcome.has_started {
-        // The engine reports an invalid command as an error of the program.
+        // The engine reports an invalid command as an error of the program. Start the run without
+        // the program, so that such a command is reported as `Invalid` instead.
         request.start(registry(), 0, None)?;
     }
     let finding = outcome.findings.into_iter().next();

@@ -13,12 +13,13 @@ use faultline_systems::{Lab, checkers};
 const NO_STORM: &str = "no-storm";
 /// The number of events between two checks for a message storm.
 const EVENTS_PER_CHECK: u64 = 256;
-/// A runaway has at least this many messages or timers.
+/// The fewest messages in a second, or timers running at once, that count as multiplying.
 const RUNAWAY_MIN: usize = 100;
-/// A runaway also has at least this many copies of each message, on average.
+/// To count as multiplying, they must also be at least this many times the number of distinct
+/// messages.
 const COPIES_MIN: usize = 3;
-/// How many events may follow a message storm before the run is abandoned as too slow. A node that
-/// was silenced for the storm goes on retrying.
+/// How many events may follow a message storm before the run is abandoned as too slow. The node
+/// that caused the storm is silenced, but it goes on retrying, so events keep coming.
 const FLOOD_EVENTS: u64 = 20_000;
 
 /// The way in which a program has run away.
@@ -112,7 +113,8 @@ fn diagnose(lab: &Lab) -> Option<Runaway> {
     let reactions = sent
         .iter()
         .filter(|entry| deliveries.contains(&entry.cause));
-    // A node that merely answers a fast timer elsewhere has not multiplied anything.
+    // Many replies do not show that messages multiply if a fast timer elsewhere prompts them, so
+    // also require that few timers have fired.
     let firings = entries().filter(|entry| {
         matches!(entry.kind, Kind::TimerFired { .. }) && entry.time + Span::from_secs(1) >= end
     });

@@ -40,9 +40,9 @@ impl Shrinking {
     /// The indices of the events that shrinking may remove, the last first.
     ///
     /// A fault must normally be removed together with its repair, because no program could be live
-    /// or efficient under a fault that never ends. For an error or a safety failure, any fault or
-    /// repair may go, since those are wrong whatever the faults. For a safety failure, so may the
-    /// requests of an explored case.
+    /// or efficient under a fault that never ends. No fault excuses an error or a safety failure,
+    /// so for those any fault or repair may go on its own. For a safety failure in a case that
+    /// exploration generated, the requests may go too.
     fn removable(&self) -> Vec<usize> {
         let is_removable = |event: &CaseEvent| {
             event.is_repaired

@@ -12,7 +12,7 @@ use crate::exploration::Explorer;
 use crate::judge::{Outcome, Subject};
 use crate::shrink::Shrinking;
 
-/// The distance between the first seeds of two rounds.
+/// The spacing of the private seeds that `Options::round` selects: round 7's begin at 7001.
 const SEEDS_PER_ROUND: u64 = 1_000;
 
 /// A suite being run.
@@ -25,8 +25,8 @@ pub struct Testing {
     evidence: BTreeMap<usize, Evidence>,
     /// The runs still to be made, each with its row.
     queue: VecDeque<(usize, Case)>,
-    /// Each explorer gets its row once all earlier rows have passed, and runs after the queue is
-    /// empty.
+    /// The scenarios generated from `[suites.explore]`. Each gets its row once all earlier rows
+    /// have passed, and runs after the queue is empty.
     explorers: VecDeque<Explorer>,
     /// The ids of the explorers' rows, whether or not they ever begin.
     exploration_ids: Vec<String>,
@@ -222,8 +222,8 @@ impl Testing {
         };
         let failure = &finding.failure;
         row.runs.push(failure.verdict);
-        // Explored failures get no advice. Their faults are aimed at one moment, so almost any edit
-        // can dodge them without repairing anything.
+        // Do not look for advice on a failure that exploration found. Its faults are timed
+        // precisely, so almost any edit can avoid them, and would then be mistaken for a repair.
         if !case.is_explored {
             self.adviser.record_failure(index, &case, failure);
         }

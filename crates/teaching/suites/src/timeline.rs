@@ -39,7 +39,8 @@ pub(crate) struct Timeline {
     pub nemesis: Option<Nemesis>,
     random: Stream,
     picks: BTreeMap<String, Vec<Value>>,
-    /// The index that `{name.any}` stands for in the current occurrence, by name.
+    /// For each list in `picks`, the index that `{name.any}` stands for. It is drawn once for each
+    /// occurrence of an event, so that all of its commands agree.
     any_indices: BTreeMap<String, usize>,
     /// When the previous event ends.
     end: u64,
@@ -189,8 +190,8 @@ impl Timeline {
         let end = start + self.draw(&event.lasts)?;
         let window = Time::from_nanos(start)..Time::from_nanos(end);
         self.nemesis = Some(Nemesis::read(&self.fill(&event.command.0[0])?, window)?);
-        // Deadlines are measured from the last fault or repair, so this `heal` keeps their starting
-        // point fixed whichever of the nemesis's faults shrinking removes.
+        // A suite's deadlines count from the last fault or repair. Add a `heal` at the end of the
+        // nemesis's period, so that they do not move when shrinking removes its faults.
         self.events.push(CaseEvent::single(end, "heal"));
         Ok(end)
     }

@@ -30,9 +30,9 @@ pub struct Curves {
     stops: Vec<Stop>,
     /// The theoretical predictions, indexed by line and then by stop.
     theory: Vec<Vec<Option<Prediction>>>,
-    /// The runs with their commands fitted to the cluster, indexed by line and then by stop.
-    /// Fitting a run may simulate it, so all seeds share the result. Empty if the commands are used
-    /// as written.
+    /// A cache of each point's run, with its commands adapted to that point's cluster size, indexed
+    /// by line and then by stop. Adapting a run may simulate it, so all seeds share the result.
+    /// Empty if the commands are used as written.
     fitted: Vec<Vec<OnceLock<Run>>>,
     /// Each run's metrics or error, indexed by run number.
     results: Vec<Option<Result<Numbers, String>>>,
@@ -69,8 +69,9 @@ impl Curves {
         })
     }
 
-    /// Turns on fitting of commands to the cluster's size. This suits the commands of a lesson or a
-    /// scenario, but not a user's own, which mean exactly the nodes that they name.
+    /// Makes the sweep *fit* its commands: where a point changes the cluster's size, they are
+    /// adapted to the nodes that it then has. This suits the commands of a lesson or a scenario,
+    /// but not a user's own, which mean exactly the nodes that they name.
     #[doc(hidden)]
     pub fn fit_commands(&mut self) {
         self.fitted = vec![vec![OnceLock::new(); self.stops.len()]; self.plan.lines.len()];

@@ -14,13 +14,14 @@ use crate::suggest::{AXIS_VALUE_COUNT, LINE_VALUE_COUNT, including, values_aroun
 use crate::values::{self, magnitude};
 use crate::words::{metric_label, with_unit};
 
-/// The value of the lines field that keeps the lines which the author defined.
+/// The value of `Field::By` that keeps the lines which the sweep's author defined, instead of
+/// drawing one for each value of a parameter.
 const AUTHORS_LINES: &str = "*";
 /// The default number of seeds. Slow sweeps use `SEEDS_IF_SLOW`: Python is much slower than Rust,
 /// and a design has many more events.
 const SEEDS: u64 = 5;
 const SEEDS_IF_SLOW: u64 = 2;
-/// A metric of each node is offered for this many nodes.
+/// The most nodes for which a per-node metric is offered.
 const MAX_NODES: usize = 9;
 /// The least time that a run goes on after its last command.
 const TIME_AFTER_LAST_COMMAND: Span = Span::from_secs(2);
@@ -181,7 +182,8 @@ impl Form {
         }
     }
 
-    /// Whether a command sets a parameter from the start, so that its curve would be flat.
+    /// Whether a command at time zero overrides a parameter, so that varying the parameter would
+    /// give a flat curve.
     fn is_overridden(&self, param: &str) -> bool {
         let mut commands = self.first.run.commands.iter();
         param == "latency"
@@ -209,7 +211,7 @@ impl Form {
         )))
     }
 
-    /// The axis of the load, if that is what a name stands for.
+    /// The requests-per-second axis, if `param` is the pseudo-parameter `LOAD`.
     fn load_named(&self, param: &str) -> Option<&LoadAxis> {
         self.load.as_ref().filter(|_| param == LOAD)
     }
@@ -333,7 +335,8 @@ impl Form {
     fn keep_style(&self, plan: &mut Plan) {
         let first = &self.first;
         let style = self.first.style.clone();
-        // Ticks such as "80%", and levels such as a capacity, depend on the other parameters.
+        // The author's ticks, such as "80%", and reference levels, such as a capacity, depend on
+        // the other parameters. Keep them only if the lines and the axis values are unchanged.
         let has_same_lines = plan.lines == first.lines;
         if has_same_lines && (&plan.param, &plan.values) == (&first.param, &first.values) {
             plan.style.x = style.x;

@@ -63,8 +63,8 @@ pub struct Metric {
     pub summary: Summary,
 }
 
-/// The numeric metrics of a pane, in the order in which the runs first gave them. A run that
-/// [ended early](EarlyEnds) gives only those that reflect its failure.
+/// The numeric metrics of a pane, in the order in which the runs first gave them. A run that [ended
+/// early](EarlyEnds) contributes only the metrics that its early end does not invalidate.
 pub fn metrics(outcomes: &[SeedResult], pane: usize) -> Vec<Metric> {
     let mut names: Vec<&str> = Vec::new();
     let mut values: LiteMap<&str, Vec<(u64, Number)>> = LiteMap::new();

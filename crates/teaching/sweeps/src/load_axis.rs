@@ -1,6 +1,7 @@
 //! A horizontal axis in requests per second, for a system whose load is set by its number of clients.
 //!
-//! The plan varies the clients and only labels them as rates, so links and exports need nothing new.
+//! The plan still varies the number of clients, and only the axis labels show rates. Links and
+//! exports therefore need no special case for this axis.
 
 use faultline_systems::{LoadSweep, ParamKind, ParamSpec, SystemInfo, Value, load_sweep};
 

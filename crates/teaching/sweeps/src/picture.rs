@@ -177,8 +177,8 @@ impl Curves {
             } else {
                 self.tone(line)
             };
-            // Label a theory line where it ends if that is early, because a label in the margin
-            // would be far from it.
+            // If the theory line ends before the last stop, put its label at its end. The usual
+            // place, in the margin, would be far from it.
             if !label.is_empty() && self.stops().iter().any(|stop| stop.x > end.0) {
                 chart = chart.note(end, take(&mut label), Tone::Muted);
             }
@@ -187,8 +187,8 @@ impl Curves {
         chart
     }
 
-    /// A line's theory up to a limit. A formula says nothing between two choices, so each gets a
-    /// short stroke of its own.
+    /// The points of a line's theoretical curve, with gaps where it exceeds `limit`. On an axis of
+    /// choices there are no values in between, so each choice gets a short stroke of its own.
     fn predicted(&self, line: usize, limit: f64) -> Vec<(f64, f64)> {
         let mut points = Vec::new();
         for (index, &Stop { x, .. }) in self.stops().iter().enumerate() {

@@ -252,7 +252,8 @@ impl Plan {
     }
 
     /// Writes the default parameter values into the run, so that a link still works if the defaults
-    /// change. Parameters that a preset sets are left out, or varying that preset would do nothing.
+    /// change. Parameters whose defaults depend on another's choice (a preset) are left out. An
+    /// explicit value overrides a preset, so varying that choice would then do nothing.
     pub(crate) fn pin_defaults(&mut self, system: &SystemInfo) {
         if system.takes_design() {
             self.run = self.run.with_all_params(system);
@@ -397,7 +398,8 @@ pub fn param_named(system: &SystemInfo, name: &str) -> Result<&'static ParamSpec
 }
 
 pub fn check_metric(system: &SystemInfo, name: &str) -> Result<(), SweepError> {
-    // A protocol's metrics have no type until its program runs.
+    // Start a run to find which metrics are text. Skip that for a Python protocol, whose metrics
+    // have no type until its program runs.
     let start = || (system.start)(&Values::defaults(system.params), 1).metrics();
     let mut texts = system.protocol.is_none().then(start).unwrap_or_default();
     texts.retain(|(_, value)| matches!(value, MetricValue::Text(_)));

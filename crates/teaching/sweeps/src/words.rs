@@ -9,7 +9,7 @@ use crate::plan::Variant;
 use crate::values::magnitude;
 use crate::{Curves, Plan};
 
-/// A choice with a longer label than this goes by its name.
+/// If a choice's label is longer than this, the chart shows its name instead.
 const MAX_CHOICE_LABEL: usize = 24;
 
 /// A value of the horizontal axis.
@@ -31,7 +31,7 @@ pub(crate) fn stops(spec: &ParamSpec, plan: &Plan) -> Vec<Stop> {
     values.enumerate().map(stop).collect()
 }
 
-/// The unit of a parameter on an axis, and its magnitude.
+/// The unit in which an axis shows a parameter, and the divisor that converts a value to that unit.
 pub(crate) fn axis_unit(spec: &ParamSpec, plan: &Plan) -> (&'static str, f64) {
     match [plan.values.first(), plan.values.last()].map(|text| spec.kind.read(text?)) {
         [Some(Value::Span(least)), Some(Value::Span(most))] => {

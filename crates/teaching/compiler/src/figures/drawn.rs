@@ -1,4 +1,5 @@
-//! Checks that the measurements in a step's headline and narration are in its picture, in format 5.
+//! Checks that the measurements in a step's headline and narration appear in its picture. This
+//! applies only to lessons with `format = 5`.
 
 use faultline_curriculum::Step;
 use faultline_parser::manifest::StepEntry;
@@ -96,7 +97,8 @@ pub(crate) fn undrawn_numbers(entry: &StepEntry, step: &Step, painted: &Painted)
 
 /// The numbers in a picture.
 pub(super) fn numbers_in_picture(contents: &Contents) -> Vec<Number> {
-    // A number and its unit may be painted one after the other, in different styles.
+    // A number and its unit may be painted as two texts in different styles, so read the texts both
+    // joined and separately.
     let mut found = numbers(&contents.texts.join(" "));
     found.extend(contents.texts.iter().flat_map(|text| numbers(text)));
     found

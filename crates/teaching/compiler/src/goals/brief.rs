@@ -38,7 +38,8 @@ pub fn brief_step_of(files: &Files, lesson: &Lesson) -> Option<usize> {
     lesson.steps.iter().position(|step| step.id == brief.id)
 }
 
-/// Each lesson with a brief, and the slugs that its debrief links to.
+/// A link to each lesson that has a brief, with the slugs of the lessons that its debrief (the
+/// discussion of its solution) links to.
 pub(crate) struct Debriefs(Vec<(Link, Vec<String>)>);
 
 impl Debriefs {
@@ -90,7 +91,7 @@ pub(crate) fn check(selection: &Selection, lesson: &Lesson, diagnostics: &mut Di
 }
 
 fn entries(files: &Files, slug: &str) -> Vec<(Entry, file::Brief)> {
-    // Every brief has this field, so most files need not be parsed.
+    // Every brief has the key `without_idea`, so a file that lacks that text need not be parsed.
     let source = source(files, slug).filter(|source| source.text.contains("without_idea"));
     let all = source.and_then(|source| super::file::parse(source.text).ok());
     let brief = |(entry, terms)| match terms {

@@ -25,8 +25,8 @@ struct File {
     goals: Vec<Entry>,
 }
 
-/// Which kind of terms an entry has. The goal's own `Kind` is not used, because other crates cannot
-/// match it exhaustively.
+/// A goal's kind, which determines its other fields. This duplicates the goals crate's `Kind`,
+/// which other crates cannot match exhaustively.
 #[derive(Clone, Copy, Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum Kind {

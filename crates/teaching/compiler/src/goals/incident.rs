@@ -27,8 +27,8 @@ pub fn incident_of(files: &Files, lesson: &Lesson) -> Option<Incident> {
     let Some(edits) = crate::edits_of(files, lesson) else {
         return reader::read(files, &file, lesson, &goals).ok();
     };
-    // The file describes all three of the incident's goals, although the edits may have skipped
-    // some.
+    // The file describes all three of the incident's goals, but the edits may have skipped some.
+    // Read it against the lesson's original steps, and apply the edits afterwards.
     let unedited = with_written_steps(files, lesson)?;
     let acts = super::read(files, &unedited, &mut Diagnostics::default());
     let acts: Vec<_> = acts.into_iter().map(|(goal, _)| goal).collect();
@@ -97,8 +97,8 @@ pub(crate) fn check(selection: &Selection, lesson: &Lesson, diagnostics: &mut Di
     let Some((source, file)) = parse(files, &lesson.slug, diagnostics) else {
         return;
     };
-    // Skip this if the lesson already has errors, or a faulty goal would be reported again as a
-    // missing act.
+    // Skip this if the lesson already has errors. An invalid goal is left out of `goals_of`, so it
+    // would be reported a second time as missing.
     if !diagnostics.any_in(&lesson.slug)
         && let Err((span, message)) = reader::read(files, &file, lesson, &goals_of(files, lesson))
     {

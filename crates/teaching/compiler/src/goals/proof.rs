@@ -17,7 +17,7 @@ use faultline_systems::number;
 /// every move. The limit is lower if the checklist is evaluated at every instant.
 const MAX_EVENTS: u64 = 100_000;
 const MAX_WATCHED_EVENTS: u64 = 20_000;
-/// How many of a goal's variants are proved.
+/// How many of a goal's randomised variants lint plays, to check that their solutions win.
 const VARIANTS: u64 = 8;
 
 pub(crate) fn prove(

@@ -73,7 +73,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Builds the goal. If it stands for one of the puzzles, that puzzle is removed from the list.
+    /// Builds the goal. If its entry names one of the lesson's puzzles, the goal replaces that
+    /// puzzle, which is removed from `puzzles`.
     pub fn goal(&self, terms: &TermsEntry, puzzles: &mut Vec<Goal>) -> Result<Goal, Problem> {
         let entry = self.entry;
         let id = self.entry.id.get_ref();
@@ -272,12 +273,13 @@ impl<'a> Reader<'a> {
         ))
     }
 
-    /// The draw of a goal that has variants.
+    /// Reads the recipe from which a goal's random variants are generated, if it has any.
     pub fn variants(&self, terms: &Decide, start: &Run) -> Result<Option<Draw>, Problem> {
         let Some(variants) = &terms.variants else {
             return Ok(None);
         };
-        // Candidate variants are played at once, with no time to record a program.
+        // To find a fair variant, the page simulates candidates on the spot, so it cannot wait for
+        // the Python engine to record a program.
         self.require(
             start.code.is_empty(),
             "a run with Python cannot have variants",

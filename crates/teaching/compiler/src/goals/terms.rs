@@ -20,10 +20,12 @@ use toml::Spanned;
 use super::reader::{MAX_LINE, Reader, checked_text, problem, time};
 use super::{Problem, file};
 
-/// The most stops in a goal, each of which costs the learner a button press.
+/// The most times that a goal may pause the run for the learner, who must press a button to
+/// continue each time.
 const MAX_STOPS: u64 = 200;
 
-/// A goal's terms, with the scripts that prove them.
+/// A goal's terms (the rules specific to its kind), with the scripts that lint plays: a solution
+/// that must win, and near misses that must lose.
 pub(super) struct TermsWithScripts {
     pub terms: Terms,
     pub solution: Vec<String>,
@@ -65,8 +67,9 @@ impl Reader<'_> {
                 .iter()
                 .map(|entry| self.rule(entry))
                 .collect::<Result<_, _>>()?;
-            // Keep the puzzle's fault rule, so that its earlier solutions still win even if the
-            // menus now offer fewer moves.
+            // The goal's own moves may offer less than the puzzle that it replaces. Keep the
+            // puzzle's rule about allowed faults too, so that earlier solutions of the puzzle still
+            // win.
             terms
                 .rules
                 .retain(|rule| matches!(rule.grant, Grant::Faults(_)));
@@ -338,8 +341,8 @@ impl Reader<'_> {
         const AFTER: &[&str] = &["event", "cause", "choice", "answer"];
         self.require_count("rounds", entry.rounds, 2..=8)?;
         self.require_count("choices", entry.choices.len(), 2..=6)?;
-        // The real rule's answer is read from the run without the choice's command, and a Python
-        // program has no recording of that run.
+        // The correct answer is read from a copy of the run that lacks the chosen option's command.
+        // With a Python program that copy would need its own recording, which does not exist.
         self.require(
             entry.command.is_none() || start.code.is_empty(),
             "a run with Python cannot have a command for each choice",

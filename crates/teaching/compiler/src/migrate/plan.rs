@@ -28,7 +28,8 @@ pub(super) struct Step {
     /// Whether several buttons were merged into one action, because the lesson would have had too
     /// many steps.
     pub is_merged: bool,
-    /// The buttons left over once the checks hold.
+    /// The old step's remaining buttons after its checks first hold. They are not needed to
+    /// complete it, so they do not become steps.
     pub alternatives: Vec<Action>,
     /// Which checks hold before the last action.
     pub already: Vec<bool>,
@@ -118,7 +119,7 @@ impl Planner<'_> {
             is_done = !old.by_code && passing_checks.iter().all(|holds| *holds);
         }
         if old.by_code {
-            // Programs were judged at the end of the timeline.
+            // The old format judged a program at the end of the timeline, so move the cursor there.
             let duration = self.lesson.manifest.duration.as_deref();
             run.at = duration.map_or(Ok(self.system.duration.as_nanos()), nanos)?;
             run.code = SOLUTION.to_owned();
@@ -138,7 +139,8 @@ impl Planner<'_> {
         Ok(step)
     }
 
-    /// Applies a button to `run`, and returns the action that has the same effect now.
+    /// Applies a button to `run` by the old rules, and returns an action that has the same effect
+    /// in the current format.
     fn press(&self, button: &Button, run: &mut Run) -> Result<Action, String> {
         nanos(&button.from)?;
         let action = Action {

@@ -1,4 +1,5 @@
-//! `[[suites.includes]]`: the scenarios and requirements that a stage takes from earlier ones.
+//! `[[suites.includes]]`: the scenarios and requirements that a suite takes from earlier *stages*,
+//! meaning the suites of the lesson's earlier exercises.
 //!
 //! They are copied into the suite, so whatever runs or shows a suite need not know about stages.
 
@@ -40,7 +41,8 @@ pub(super) fn apply(
             add_to_scope(&mut scoped, requirement, id);
         }
     }
-    // Keep this stage's own parameters out of the scenarios that it includes from other stages.
+    // Move the suite's parameters into its own scenarios and search, so that they do not apply to
+    // the scenarios included from other stages.
     let shared = std::mem::take(&mut suite.params);
     let scenario_params = suite
         .scenarios
@@ -168,7 +170,8 @@ fn add_to_scope(scoped: &mut Vec<Scoped>, requirement: &Requirement, id: &str) {
     }
 }
 
-/// Limits a requirement with whichever of `only` and `except` is shorter, as learners read them.
+/// Restricts a requirement to its scenarios, using `only` or `except`. Learners see the list, so
+/// the shorter of the two is used.
 fn with_scope((requirement, only): Scoped, all: &[String]) -> Requirement {
     let is_left_out = |id: &&String| requirement.applies_to(id) && !only.contains(id);
     let except: Vec<_> = all.iter().filter(is_left_out).cloned().collect();

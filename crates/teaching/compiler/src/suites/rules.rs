@@ -128,8 +128,8 @@ fn check_scenario(
     let mut tried: Vec<Case> = Vec::new();
     for seed in 1..=SEEDS_CHECKED {
         let case = Case::new(suite, scenario, seed)?;
-        // Skip cases that differ only in timing, because every CLI command that reads the course
-        // has to start these runs.
+        // Skip cases that differ only in timing. Each case checked here starts a run, which slows
+        // down every CLI command that reads the course.
         if tried
             .iter()
             .any(|earlier| earlier.differs_only_in_timing(&case))
@@ -137,7 +137,8 @@ fn check_scenario(
             continue;
         }
         let request = case.request(suite, "");
-        // A fault may name a machine that exists only once a program has created it.
+        // If the run fails to start, try again as if it had a program, because a fault may name a
+        // machine that only a program creates.
         let with_program = |error: faultline_run::RunError| {
             let program = Rc::new(Player::new(Rc::default()));
             (request.start(registry(), 0, Some(program))).map_err(|_| error.to_string())

@@ -1,4 +1,4 @@
-//! The sentence that answers a move, once the run has shown its effect.
+//! Writes the sentence that describes the effect of a visitor's move, once the run has shown it.
 
 use faultline_design::value::time_text;
 use faultline_sim::Span;
@@ -94,7 +94,8 @@ impl Change<'_> {
         }
         let [passed, rejected] = ["allowed", "rejected"].map(|name| self.added(&metric(name)));
         Some(match passed {
-            // The user's other requests cannot be distinguished from those of the burst.
+            // The counts also include some of the user's ordinary requests, which cannot be told
+            // from those of the burst, so describe them together.
             _ if passed + rejected != BURST_REQUESTS => {
                 format!(
                     "the bucket runs out of tokens, and rejects {rejected} of this user\u{2019}s last {} requests",
@@ -150,7 +151,8 @@ impl Change<'_> {
         let highest = nodes.iter().rfind(|node| !is_down(self.now, node))?;
         let is_agreed = readings.count("leaders") == 1 && readings.count("followers") == up;
         if !is_agreed || *highest != leader.to_string() {
-            // Announcements that cross can leave the nodes divided for good.
+            // Leader announcements that cross in flight can leave the nodes disagreeing for good,
+            // so report that after a while instead of waiting for ever.
             return (self.elapsed() >= AGREEMENT_WAIT)
                 .then(|| "the nodes now disagree about who leads".to_owned());
         }

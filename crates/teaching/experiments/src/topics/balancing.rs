@@ -139,7 +139,8 @@ impl<'a> Runs<'a, Report> {
                 detail: "Raise the rate, or send one by hand.".to_owned(),
             };
         }
-        // Latencies over the whole run and over a window are different quantities.
+        // Compare latencies with the earlier run only if it has the same `measure`. One may cover
+        // the whole run and the other only a window.
         let comparable = Runs {
             now,
             before: self.before.filter(|before| before.measure == now.measure),

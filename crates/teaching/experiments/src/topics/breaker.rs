@@ -92,7 +92,8 @@ impl Topic for Breaker {
 enum Feature {
     /// Stray errors open the breaker more often than before.
     FalseAlarms,
-    /// The breaker rejects more requests after a recovery than it saves in failures.
+    /// Compared with the earlier run, the breaker stays open too long: the extra requests that it
+    /// rejects after the server recovers outnumber the change in failed ones.
     LateToClose,
     Failures,
 }

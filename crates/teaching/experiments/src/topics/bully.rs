@@ -128,7 +128,7 @@ fn split(now: &Summary, previous: Option<Summary>, final_leaders: u64) -> String
 }
 
 fn why_split(lab: &Lab) -> String {
-    // Each way takes up to one and a half times the mean latency.
+    // A message takes up to 1.5 times the mean latency, so a round trip takes up to 3 times.
     let round_trip = lab.values().span("latency") * 3;
     if lab.values().span("timeout") < round_trip {
         let round_trip = time_text(round_trip);

@@ -105,8 +105,8 @@ enum Subject {
 
 impl Subject {
     fn of(now: &Totals, previous: Option<&Totals>) -> Self {
-        // Virtual nodes exist to even out the load, and affect the number of moved keys only by
-        // chance.
+        // If the number of virtual nodes has changed, lead with the balance. They exist to even out
+        // the load, and affect the number of moved keys only by chance.
         let has_other_points = previous.is_some_and(|previous| {
             now.virtual_nodes != previous.virtual_nodes && now.strategy == Some(Strategy::Ring)
         });
@@ -224,7 +224,7 @@ fn unfinished(now: &Totals) -> Option<String> {
     (now.misplaced > 0).then(|| format!("When the run ends, {misplaced} {verb} still misplaced."))
 }
 
-/// The cost of another number of replicas.
+/// Describes how many copies the nodes store, if the number of replicas has changed.
 fn storage(now: &Totals, previous: &Totals) -> Option<String> {
     (now.replication != previous.replication).then(|| {
         let contrast = instead_of_count(now.stored, Some(previous.stored));

@@ -146,7 +146,8 @@ struct Store {
     traffic: &'static str,
     reads: Requests,
     writes: Requests,
-    /// Reads that missed an acknowledged write, or went back behind an earlier read.
+    /// Reads that missed an acknowledged write, or returned an older value than an earlier read
+    /// did.
     stale: u64,
     /// The stale reads that missed an acknowledged write.
     missed: u64,

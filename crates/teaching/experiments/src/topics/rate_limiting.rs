@@ -101,7 +101,8 @@ enum Feature {
     DoubleBurst,
     /// Requests wait in a leaky bucket.
     Queueing,
-    /// The user sends more or fewer requests than before, which mainly changes its rejections.
+    /// The user sends more or fewer requests than in the earlier run, which mainly changes how many
+    /// are rejected.
     Demand,
     BurstThenRate,
 }

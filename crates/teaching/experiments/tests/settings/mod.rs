@@ -30,7 +30,8 @@ const STAGES: [(Size, Shown); 5] = [
 ];
 /// The most events simulated in each half of a run. A huge run is painted wherever that leaves it.
 const EVENTS_MAX: u64 = 100_000;
-/// A sample of the longest note on an earlier run that a headline can have.
+/// The text that a headline adds after an earlier run's figure. This sample is about as long as a
+/// headline accepts.
 const CIRCUMSTANCE: &str = "with a fanout of 10";
 
 /// Whether a system's playground opens with a program.
@@ -159,7 +160,7 @@ fn moments(session: &Session) -> [(Time, View); 2] {
     let middle = Time::from_nanos(session.end().as_nanos() / 1_000 * 473);
     [middle, session.end()].map(|time| {
         lab.seek(time, EVENTS_MAX);
-        // A pane that is alone on the stage has no title.
+        // Clear the title, as the page does for a pane that is alone on the stage.
         let view = View {
             title: Default::default(),
             term: Default::default(),

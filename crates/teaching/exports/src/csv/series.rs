@@ -66,7 +66,8 @@ impl Series {
             return Ok(Progress::at(self.samples.next(), self.until));
         }
         let table = self.table.get_or_insert_with(|| {
-            // The cursor may be between two events of this instant, so use the session's metrics.
+            // Take the last row from the session's metrics rather than from a sample, because the
+            // cursor may be between two events of the same instant.
             let mut table = self.samples.take_table();
             for (index, metrics) in self.last.iter().enumerate() {
                 table.add(self.until, index, metrics);

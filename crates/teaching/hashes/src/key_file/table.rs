@@ -104,7 +104,8 @@ impl Table {
         self.sample.len() > 1 && self.sample.iter().any(|row| row.filled().count() > 1)
     }
 
-    /// Whether each whole line could be a key instead. No key contains a tab.
+    /// Whether each whole line could be read as a key instead. That is ruled out if the separator
+    /// is a tab, which no key may contain.
     pub fn allows_whole_lines(&self) -> bool {
         self.separator != b'\t'
     }

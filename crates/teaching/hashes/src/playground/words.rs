@@ -30,7 +30,7 @@ pub struct Figure {
 }
 
 impl Playground {
-    /// A function's name in the menu of rivals.
+    /// A function's name in the menu of hashes to compare with.
     pub fn name(&self, function: &Function) -> String {
         match function {
             Function::Known(hash) => hash.title().to_owned(),

@@ -97,7 +97,8 @@ impl Slot {
         if self.closed_ticket == Some(request.ticket) {
             return;
         }
-        // Adding a run, or correcting the desk, does not lose one's place in the queue.
+        // A call for help keeps its place in the queue if the student only attaches a run or
+        // corrects their desk.
         let keeps_place = self.request.as_ref().is_some_and(|old| {
             old.wants_help() == request.wants_help()
                 && (old.wants_help() || old.ticket == request.ticket)

@@ -74,7 +74,8 @@ impl Story {
             .iter_mut()
             .filter(|step| step.fingerprint.is_none())
         {
-            // A story always shows the end of an instant.
+            // A story's cursor never stops between events of the same instant, so fingerprint the
+            // run after all of them (`steps: 0`).
             let run = Run {
                 steps: 0,
                 ..step.moment.clone()

@@ -21,7 +21,7 @@ const STREAM: u64 = 0x7061_6972;
 /// many messages.
 const SECOND_FAULTS_MAX: usize = 200;
 
-/// One row of an exploration, from its first run to its last.
+/// Makes the runs of one exploring scenario, which is one row of the test report.
 pub(crate) struct Explorer {
     id: String,
     name: String,
@@ -57,7 +57,8 @@ struct Trial {
 }
 
 impl Explorer {
-    /// Plans a number of runs from each first seed; none if the scenario does not explore.
+    /// Plans `runs` runs for each of `first_seeds`, using consecutive seeds from there; none if the
+    /// scenario does not explore.
     pub fn new(
         suite: &Suite,
         scenario: &Scenario,

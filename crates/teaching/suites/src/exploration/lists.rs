@@ -1,7 +1,8 @@
 //! Converts an exploration's limits to and from named lists in a scenario's `pick`.
 //!
 //! `Testing::new(lesson.suite(step))` is released API and must run the whole suite, so the limits
-//! have to be in a [`Scenario`], which cannot gain a field. Their names contain a dot, which no
+//! have to travel inside a [`Scenario`]. That type is released too and cannot gain a field, so they
+//! are stored among the lists that its placeholders pick from. Their names contain a dot, which no
 //! placeholder can refer to, so they never clash with an author's lists.
 
 use std::collections::BTreeMap;

@@ -122,7 +122,8 @@ impl Short {
                 _ => continue,
             };
             for commands in faults {
-                // Handlers that run within one millisecond share their faults.
+                // Fault times are rounded up to whole milliseconds, so handlers that run within the
+                // same one yield identical faults. Keep only the first.
                 let earlier = candidates.iter().rev();
                 let mut recent = earlier.take_while(|known| known.commands[0].at >= commands[0].at);
                 if !recent.any(|known| known.commands == commands) {
@@ -144,7 +145,8 @@ impl Short {
             FaultKind::Latency => (delays.iter())
                 .map(|delay| format!("delay {message} {delay}ms"))
                 .collect(),
-            // A client's request must not be duplicated without the client's knowledge.
+            // Duplicate only messages between servers, because a client's request must not be
+            // repeated without the client's knowledge.
             FaultKind::Duplicate if is_internal => vec![format!("duplicate {message}")],
             _ => Vec::new(),
         });

@@ -1,4 +1,5 @@
-//! The part of a brief that only its author sees: its idea, and the designs that put it to the test.
+//! The part of a brief that only its author sees: the *idea* that it teaches, written as conditions
+//! on a design, and sample designs that must win or lose.
 //!
 //! Lint uses the answer key to check that the brief cannot be won without the idea that it teaches.
 //! The idea and the losing designs stay in the compiler, and are never used to assess a learner.
@@ -61,7 +62,8 @@ impl AnswerKey {
             .any(|condition| brief.holds(condition.get_ref(), design))
     }
 
-    /// The mistakes in the terms and the idea that show without running a design.
+    /// The mistakes in the brief's rules, coaching prompts and idea that can be found without
+    /// running a design.
     pub(super) fn mistakes(&self, text: &str) -> Vec<Problem> {
         let brief = self.brief();
         let mut mistakes = brief.mistakes();
@@ -83,8 +85,8 @@ impl AnswerKey {
         found
     }
 
-    /// Gives a message a position in the file. Terms have no source positions, so this points at
-    /// the last name that the message quotes, or else at the brief's id.
+    /// Gives a message a position in the file. The parsed brief keeps no source positions, so this
+    /// searches for the last name that the message quotes, or else points at the brief's id.
     fn locate(&self, message: String, text: &str) -> Problem {
         let name = message.rsplit('"').nth(1);
         let offset = name.and_then(|name| text[self.span.start..].find(name));

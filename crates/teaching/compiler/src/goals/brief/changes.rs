@@ -25,7 +25,7 @@ pub(super) fn summary(brief: &Brief, design: &Design) -> String {
     for (item, spec, value) in changed_settings(brief, design) {
         changes.push(format!("{}.{}={value}", design.id(item), spec.name));
     }
-    // Equal designs then have equal summaries, in whatever order their parts were added.
+    // Sort, so that equal designs have equal summaries in whatever order their parts were added.
     changes.sort_by_key(|change| (change.contains('='), change.clone()));
     changes.join(", ")
 }

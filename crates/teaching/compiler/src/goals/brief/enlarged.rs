@@ -1,5 +1,5 @@
-//! Generates the "more of everything" designs, which spend the budget on larger amounts instead of
-//! using the brief's idea.
+//! Generates the "more of everything" designs, which spend the budget on more instances, replicas
+//! and so on instead of using the brief's idea. Lint checks that they all lose.
 
 use faultline_briefs::{Brief, least_cost};
 use faultline_design::{Design, Item};
@@ -23,7 +23,7 @@ const WAITING_SETTINGS: [&str; 3] = ["queue", "timeout", "max_calls"];
 /// A setting of one part or connection.
 type SettingId = (Item, &'static str);
 
-/// Whether a design obeys a brief's rules, and may be within its budget.
+/// Whether a design obeys a brief's rules, and its lowest possible cost is within the budget.
 pub(super) fn is_allowed(brief: &Brief, design: &Design) -> bool {
     least_cost(design) <= brief.terms().budget && brief.rules().check(design).is_ok()
 }
@@ -84,7 +84,8 @@ impl Enlarger<'_> {
             })
     }
 
-    /// The design with more of every amount, and then also with the longest queues and timeouts.
+    /// Two enlarged copies of the design: one with every costly setting raised as far as allowed,
+    /// and one that also has the longest queues and timeouts.
     fn enlarge_evenly(&self, design: &Design) -> [Design; 2] {
         let larger = self.maximise(design, &settings_named(design, &COSTLY_SETTINGS));
         let with_longest_waits = self.maximise(&larger, &settings_named(design, &WAITING_SETTINGS));

@@ -53,7 +53,8 @@ impl AnswerKey {
             scores.extend(report.score.filter(|_| report.is_won()));
             findings.push(must_win(solution, &report));
         }
-        // The other designs derive from the solutions and the idea, and would repeat their problems.
+        // The designs that must lose are derived from the solutions and the idea. If those have
+        // problems, stop here, because testing the rest would only repeat them.
         if findings.iter().any(Result::is_err) {
             return findings;
         }
@@ -77,8 +78,8 @@ impl AnswerKey {
         }
     }
 
-    /// Checks that the conditions under `idea` classify the author's own designs correctly, because
-    /// the search for tricks relies on them.
+    /// Checks that the conditions under `idea` classify the author's own designs correctly. The
+    /// search for designs that win without the idea relies on those conditions.
     fn idea_problems(&self, brief: &Brief) -> Vec<Problem> {
         let has_idea = |specimen: &&Specimen| self.has_idea(brief, &specimen.design);
         let lacking = self.solutions.iter().filter(|solution| !has_idea(solution));
@@ -146,7 +147,8 @@ impl AnswerKey {
     }
 }
 
-/// Fails unless a design was run, since being refused by a rule or the budget proves nothing.
+/// Fails unless the design was actually simulated. One that a rule or the budget rejects beforehand
+/// says nothing about whether the brief's test can tell good designs from bad.
 fn must_run(specimen: &Specimen, report: &Report) -> Result<(), Problem> {
     let predicate = match (&report.flaw, report.outcome) {
         (Some(flaw), _) => format!("cannot be tested: {flaw}"),

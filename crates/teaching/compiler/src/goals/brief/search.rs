@@ -15,7 +15,8 @@ use super::{AnswerKey, changes};
 
 /// A brief may allow only a few designs, so the search ends after this many draws without a new one.
 const MAX_FRUITLESS_DRAWS: usize = 200;
-/// The most edits that are tried on the starter, and on one of the author's other designs.
+/// The most random edits made to a design: first when it begins as the brief's starter, and second
+/// when it begins as one of the author's other designs.
 const MAX_EDITS: (u64, u64) = (24, 6);
 
 /// A design that wins although it should not.

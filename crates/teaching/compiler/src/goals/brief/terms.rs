@@ -1,4 +1,5 @@
-//! Builds a brief's terms from its entry: the part that the page and `grade` need.
+//! Builds a brief's *terms* from its entry in `goals.toml`: its budget, checklist, allowed changes
+//! and so on, which are all that the page and `faultline grade` need.
 
 use faultline_briefs::terms::{Change, Credit, Cue, Preset, Prompt, Scenario, VARIABLES};
 use faultline_briefs::{Score, Terms, design_in, script_of};
@@ -17,7 +18,8 @@ use crate::goals::terms::TermsWithScripts;
 
 /// The most characters in a coaching prompt, which must fit beneath the picture on a phone.
 const MAX_PROMPT: usize = 140;
-/// The prefix with which an author marks the first sentence of an entry of `lost` as its heading.
+/// An entry of `lost` explains a failed attempt. If it starts with this prefix, which credits the
+/// learner with progress, its first sentence becomes the verdict's heading.
 const CREDIT_MARK: &str = "Closer:";
 
 impl Reader<'_> {
@@ -109,7 +111,8 @@ fn read_all<E, T>(
     entries.into_iter().map(read).collect()
 }
 
-/// Each selector, setting and value as the file lists them, because later ones take precedence.
+/// Each selector, setting and value, in the order of the file. The order matters because later
+/// entries take precedence.
 fn in_order<T>(table: &BySelector<T>) -> Vec<(&Text, &Text, &T)> {
     let mut all = Vec::new();
     for (selector, settings) in table {

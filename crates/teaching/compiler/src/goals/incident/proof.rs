@@ -42,7 +42,7 @@ pub fn prove(
         lesson,
         problems: Vec::new(),
     };
-    // A goal that cannot be played has been reported as such.
+    // Skip any goal that fails to open, since the check of the goals has already reported it.
     let open = |goal: &Goal| Headless::open(course, goal, &goal.start, engine);
     if let Ok(attempt) = open(diagnosis) {
         proof.check_diagnosis(&attempt);
@@ -68,8 +68,9 @@ pub fn prove(
     }
 }
 
-/// A run that takes every action in turn, which costs one recording rather than one for each. It
-/// ignores the cards' conditions, so a program that fails on it is not at fault.
+/// A run that takes every action in turn, so that one recording of the program covers them all. The
+/// actions are taken even when their conditions would forbid it, so if the program then fails, this
+/// returns `None` and reports no error.
 fn run_with_every_action(
     course: &Course,
     incident: &Incident,

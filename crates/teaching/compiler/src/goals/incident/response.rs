@@ -6,9 +6,10 @@ use faultline_goals::{Goal, Terms};
 use faultline_run::error::listed;
 use faultline_systems::{SystemInfo, Values};
 
-/// Adapts an incident's response goal: each action gets time to play out, and the solution uses the
-/// cards' exact commands so that the page can find the reference remedy without playing it. Any
-/// other goal is returned unchanged.
+/// Adapts an incident's response goal, in which the learner picks from action cards. Time then runs
+/// long enough after each action for its effect to show. The solution is also rewritten with the
+/// cards' exact commands, so that the page can build the solution's run for comparison without
+/// playing it. Any other goal is returned unchanged.
 pub fn adapt(mut goal: Goal, system: &SystemInfo) -> Result<Goal, String> {
     let is_act = !goal.is_challenge();
     let terms = match &mut goal.terms {

@@ -121,8 +121,9 @@ impl<'a> Audit<'a> {
         self.expect(source, name, Expected::Text(parts), targets);
     }
 
-    /// Checks each call that reads a node separately, since a comparison has a value even if its
-    /// operand has none.
+    /// Requires each call that reads a node, such as `status(...)`, to have a value at some point.
+    /// Checking only the whole expression would miss a mistake, because a comparison has a value
+    /// even if its operand has none.
     fn check_calls(&mut self, source: &'a Text, expr: &'a Expr, targets: &'a [String]) {
         let Expr::Call(function, arguments) = expr else {
             return;

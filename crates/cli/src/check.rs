@@ -265,8 +265,9 @@ fn explore(
 /// The protocol's commands that no run of the search issues. `lab` must have run to its end without
 /// faults.
 ///
-/// The search generates commands only if the nodes are silent, so a mere heartbeat could hide that
-/// the protocol's real work was never tried.
+/// The search generates commands only if the nodes send nothing by themselves. If they send so much
+/// as a heartbeat, it issues only the scenarios' commands, so it may never try the protocol's real
+/// work.
 fn untried_commands(lab: &Lab) -> Vec<String> {
     let follows_scenarios = lab.commands().is_empty() && lab.kernel().counts().sent > 0;
     let Some(protocol) = lab.info().protocol.filter(|_| follows_scenarios) else {

@@ -57,7 +57,8 @@ impl Base {
         Ok(Selection::new(files, base))
     }
 
-    /// Like [`select`], but a folder that is to be treated as the built-in course stands alone.
+    /// Like [`select`], but with `--as-built-in` the folder takes no files from the built-in
+    /// course.
     pub fn select_folder(&self, folder: &Path) -> Result<Selection, Failure> {
         if self.as_built_in {
             self.select(read_files(folder)?)

@@ -6,14 +6,15 @@ use faultline_systems::{Values, maelstrom};
 
 use crate::failure::{Failure, say};
 
-/// The parameter that gives a run of `lab` the services.
+/// The parameter that enables Maelstrom's services, such as `lin-kv`, in a run of `lab`.
 pub const SERVICES: &str = "services";
 
 /// The largest cluster that is moved to `maelstrom` when it calls a service. A larger one stays in
 /// `lab`, because scripts expect that system's metrics.
 const MOVED_NODES_MAX: u32 = 9;
 
-/// Moves a run of `lab` to `maelstrom` if it sets a workload or parameter from there.
+/// Moves a run of `lab` to `maelstrom` if it has a setting, such as a workload, that only
+/// `maelstrom` accepts.
 pub fn extend_lab(run: &mut Run) {
     if run.system == "lab" && maelstrom::is_needed(&run.params, &run.code) {
         run.system = maelstrom::INFO.name.into();

@@ -107,8 +107,8 @@ impl Args {
         }
     }
 
-    /// Whether points are shown. Partial credit needs a run of the starter, which is skipped
-    /// otherwise.
+    /// Whether points are shown. If not, grading skips the extra tests of the lesson's own
+    /// programs, which are needed only to work out partial credit.
     fn shows_points(&self, class: &[Submission]) -> bool {
         match self.format {
             Format::Text if self.book.gradebook.is_none() => {

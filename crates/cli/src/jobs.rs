@@ -69,8 +69,8 @@ impl Work for Job {
         let engine = program::engine(&self.file);
         let report = testing.decide(&engine);
         if report.verdict == Verdict::Failed {
-            // Report the verdict now. Looking for advice runs altered copies of the program, which
-            // may end this process.
+            // Report the verdict now, in case this process does not survive `finish`. That looks
+            // for advice to give the student by running altered copies of the program.
             let tested = Tested {
                 report,
                 untested_lines: None,

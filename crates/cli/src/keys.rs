@@ -14,8 +14,8 @@ use crate::input;
 
 /// The parameter that counts the keys.
 pub const COUNT: &str = "keys";
-/// The time added to a run besides moving the keys: half to wait for the planned change, and half
-/// for the last messages.
+/// The time that a run needs besides moving the keys: half to wait for the scheduled change to the
+/// cluster, which starts the move, and half for the last messages.
 const MARGIN: Span = Span::from_secs(2);
 
 #[derive(clap::Args)]

@@ -87,7 +87,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     match run_live(source, &limits, seed, FUNCTIONS, BUILTINS, work) {
         Ok(result) => result.map(|()| ExitCode::SUCCESS),
         Err(error) => {
-            // There is no time limit here, so only a breakdown of the engine stops a program.
+            // `Stopped` usually means that a program reached the time limit. There is none here, so
+            // it can only mean that the engine broke down.
             let is_engine_fault = error.kind == Kind::Stopped;
             let why = error.to_string();
             let error = ProgramError::from(error);

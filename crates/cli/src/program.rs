@@ -24,7 +24,8 @@ const TIME_VARIABLE: &str = "FAULTLINE_TIME_LIMIT";
 pub const UNNAMED: &str = "program";
 /// The usual suggestion in the error for an exceeded limit.
 const SHORTER_RUN: &str = "a shorter run (--until) or a lighter workload";
-/// An environment variable that names a program's file, in whose loops the engine will panic.
+/// An environment variable with which tests provoke an engine failure. If it holds a program's file
+/// name, the engine panics when it checks the clock during that program.
 const PANIC_FOR_TESTS: &str = "FAULTLINE_TEST_PANIC";
 
 /// Reads a program. Lines may end as on Windows.
@@ -187,7 +188,8 @@ pub fn explain(error: &ProgramError, code: &str, name: &str) {
     }
 }
 
-/// The engine with counted limits only, whose results are the same on every machine.
+/// The engine with limits on steps and memory but none on time, so that its results are the same on
+/// every machine.
 pub fn engine(name: &str) -> Python<'_> {
     watchdog::start(name, 2);
     Python {

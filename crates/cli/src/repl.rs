@@ -183,7 +183,8 @@ impl Terminal {
             self.session.extend();
         }
         self.session.seek(next, u64::MAX);
-        // The console reads nothing until a learner's program is recorded to the timeline's end.
+        // The console shows no responses while a learner's program still needs recording, so record
+        // it to the end of the timeline.
         let end = self.session.end();
         advance_to_cursor(&mut self.session, end, UNNAMED)
     }

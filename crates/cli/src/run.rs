@@ -222,7 +222,8 @@ fn exercise(args: &Setup, course: &Course) -> Option<Suite> {
 fn saved_run(file: &str, lessons: &LessonsFolder) -> Result<SavedRun, Failure> {
     let mut saved = Source::read(file, lessons)?.run(None, lessons)?;
     lessons.install_protocols(&saved.run)?;
-    // A file without a fingerprint has only the parameters that somebody set on purpose.
+    // A file with a fingerprint was saved with every parameter spelt out. In one without, the
+    // parameters are taken to have been set on purpose, so keep them all.
     if let Some(system) = find(&saved.run.system).filter(|_| saved.fingerprint.is_some()) {
         saved.run = saved.run.with_fewest_params(system);
     }
@@ -245,14 +246,17 @@ fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failu
         }
     };
     if let Some(until) = args.until {
-        // A file's count of steps applies only to its own end time.
+        // A file's `steps` says how many events had run at its own end time. That does not apply to
+        // the new end, so reset it to 0, which means all of them.
         run.at = until.as_nanos();
         run.steps = 0;
     }
     let original = run.clone();
     args.design.apply(&mut run, &args.set)?;
     run.seed = args.seed.unwrap_or(run.seed);
-    // A user who also names a node, such as the slow server, has laid out the cluster themselves.
+    // If `--set` has resized a lesson's cluster, adapt the lesson's commands to the new nodes. Skip
+    // that if it also names a node, such as the slow server, since the user has then laid out the
+    // cluster themselves.
     let names_node = args.set.iter().any(|(name, _)| name.ends_with("_node"));
     if is_lesson
         && !names_node

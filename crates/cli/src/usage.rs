@@ -21,7 +21,7 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
             .map(|subcommand| subcommand.get_name().to_owned())
     };
     let allowed: Vec<String> = match error.kind() {
-        // clap's message is the whole help.
+        // For this error, clap's message is the whole help text, so write a short one instead.
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
             let names: Vec<_> = names().collect();
             return format!("missing command; allowed: {}; see --help", names.join(", "));
@@ -38,7 +38,9 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
             let arguments = failed_command.get_arguments();
             let missing = error.get(ContextKind::InvalidArg).map(ToString::to_string);
             let missing = missing.unwrap_or_default();
-            // When one option requires another, the required arguments may all be present.
+            // clap also raises this error when an option lacks another that it `requires`. The
+            // always-required arguments may then all be present, so describe only those that the
+            // error names.
             let is_missing = |argument: &&clap::Arg| {
                 let names = argument.get_value_names().unwrap_or_default();
                 names

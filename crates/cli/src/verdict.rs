@@ -48,7 +48,8 @@ pub fn write(report: &Report, slug: &str, out: &mut dyn Write) -> Result<(), Fai
                 _ => "are undecided",
             };
             let found = one_line(&failure.found);
-            // Reword this scenario's name, which would read as a verdict in front of a failure.
+            // Reword the scenario name "No faults", which would read as a passing verdict in front
+            // of the failure.
             let setting = match row.name.as_str() {
                 "No faults" => "Even on a perfect network",
                 name => name,

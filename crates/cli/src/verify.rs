@@ -78,7 +78,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             keys.extend(lesson_keys);
             continue;
         }
-        // This also reports a lesson without exercises.
+        // Call this even without `--step`, since it also refuses a lesson that has no exercises.
         let requested = suite_of(lesson, args.step.as_deref())?;
         let is_requested = |(_, suite): &(_, Suite)| args.step.is_none() || *suite == requested;
         suites.extend(suites_of(lesson).filter(is_requested));
@@ -201,7 +201,8 @@ fn try_mutants(args: &Args, lesson: &Lesson, suite: &Suite) -> Result<Vec<Findin
         let line = solution.lines().nth(mutant.line as usize - 1);
         line.unwrap_or_default().trim()
     };
-    // Skip lines that an earlier stage's solution also has, because that stage's suite tests them.
+    // Skip lines that the previous exercise's solution also has, because that exercise's suite
+    // tests them.
     let earlier = before.iter().rfind(|step| step.by_code);
     let earlier = earlier.map_or("", |step| lesson.solution(Some(step)));
     let is_in_earlier_stage =

@@ -1,4 +1,5 @@
-//! The extra output of `faultline goal` for the acts of an incident.
+//! The extra output of `faultline goal` for an incident's goals, in which the learner diagnoses an
+//! outage and responds to it.
 
 use std::io::{self, Write};
 

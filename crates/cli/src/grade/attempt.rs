@@ -24,8 +24,8 @@ const DEADLINE: Duration = Duration::from_secs(300);
 #[derive(Deserialize, Serialize)]
 pub struct Attempt {
     runs: Vec<Run>,
-    /// The goals, in the encoding that the page uses, because their expressions can nest more
-    /// deeply than the JSON parser allows.
+    /// The goals, encoded with postcard as they are for the page. They cannot be sent as JSON,
+    /// because their expressions can nest more deeply than the parser allows.
     goals: Vec<u8>,
     /// The incident that scores one of the goals, if any, in the same encoding as `goals`.
     incident: Vec<u8>,

@@ -201,7 +201,9 @@ fn read_parts(
         _ => (false, 1),
     };
     let entries = tree::list(root, trusted_depth, reader)?;
-    // A name such as `cs_425_2027_spring` looks like that of an upload to Canvas.
+    // A class's own folder or archive may have a name, such as `cs_425_2027_spring`, that looks
+    // like one student's upload to Canvas. If it is the only input, treat it as the whole class
+    // when it is a folder or holds exported hand-ins.
     let mut names = entries.iter().flat_map(|entry| &entry.parts);
     let is_class = is_only_input
         && platform == Some(Platform::Canvas)

@@ -6,9 +6,10 @@ use crate::jobs::{Aborted, Tested};
 
 /// How a program's scenarios count towards its points.
 ///
-/// Doing nothing is safe and the lesson's own code is given, so a scenario earns credit only if it
-/// requires progress and the [`baseline`] does not pass it. Every scenario that is not passed costs
-/// credit.
+/// A program that does nothing meets every safety requirement, and a student can hand in the
+/// lesson's own code unchanged. Neither should earn points, so a scenario earns credit only if it
+/// has a liveness requirement and the [`baseline`] does not pass it. Every scenario that is not
+/// passed costs credit.
 pub struct Credit {
     earned: usize,
     missed: usize,
@@ -56,15 +57,15 @@ impl Credit {
     }
 }
 
-/// The test rows of the programs that a lesson gives away. `results` must begin with the starter's.
-/// Returns none if any result is unknown.
+/// The test results of the programs that a lesson gives to students, such as its starter and
+/// examples. `results` must begin with the starter's. Returns none if any result is unknown.
 pub fn baseline(results: Vec<Result<Tested, Aborted>>) -> Option<Vec<Row>> {
     let mut results = results.into_iter();
     let mut rows = results.next()?.ok()?.report.rows;
     for result in results {
         match result.map(|tested| tested.report) {
-            // A program that passes everything is left out: it would leave no credit to earn, and
-            // `--no-solutions` withholds it.
+            // Leave out a program that passes everything, since there would be no credit left to
+            // earn. Students do not get such a program on a site built with `--no-solutions`.
             Ok(report) if report.verdict != Verdict::Passed => rows.extend(report.rows),
             Ok(_) | Err(Aborted::Exceeded(_)) => {}
             Err(Aborted::Unfinished(_)) => return None,

@@ -7,7 +7,8 @@ use faultline_design::Design;
 use faultline_storage::backup::Backup;
 use faultline_systems::design::DESIGN;
 
-/// The most designs from the free studio that are tested in one backup, and the most that are read.
+/// The most designs that are tested, and the most that are read, among those that a backup holds
+/// from the free studio (the studio used outside any brief).
 const TESTED_MAX: usize = 12;
 const READ_MAX: usize = 500;
 

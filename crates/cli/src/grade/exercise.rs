@@ -148,7 +148,8 @@ fn choose_program<'a>(
         return Err(grade.into());
     }
     if student_programs.is_empty() && !others.is_empty() {
-        // The answer may be in one of the other files, so the starter must not earn a zero.
+        // The only programs found are the lesson's own, but the student's answer may be in one of
+        // the other files. List them all as having no answer, rather than give the starter a zero.
         let why = "it is the lesson's own code";
         others.extend(
             lesson_programs

@@ -49,7 +49,8 @@ pub fn grade(
     let mut grade_next_replay = |name| match results.next().expect("a result for each attempt") {
         Ok(Ok(result)) => grade_of_attempt(name, result, all, &args.task.site),
         Ok(Err(why)) => Grade::untested(name, Verdict::Failed, why),
-        // Only the lesson's own program has run, so the student is not to blame.
+        // A replay runs the lesson's program and none of the student's code, so an aborted one is
+        // undecided rather than failed.
         Err(Aborted::Exceeded(why) | Aborted::Unfinished(why)) => {
             Grade::untested(name, Verdict::Undecided, why)
         }
@@ -120,7 +121,8 @@ fn combine_grades(submission: &Submission, grades: Vec<Grade>, required: &[Goal]
     grade
 }
 
-/// A grade with a scenario for each goal, taken from the first attempt at it.
+/// A grade with a scenario for each goal, taken from the first attempt at it in `played`, which is
+/// sorted with the best first.
 fn grade_per_goal(submission: &Submission, played: &[Grade], required: &[Goal]) -> Grade {
     let best = |goal: &Goal| {
         let mut rows = played.iter().flat_map(|grade| &grade.scenarios);

@@ -9,7 +9,8 @@ use super::{Grade, found};
 const WITHHELD_NOTICE: &str = "The results appear when the grades are published.";
 
 pub fn results(grade: &Grade, has_private_runs: bool) -> Value {
-    // A failure's seed and link would give away the private runs while students can resubmit.
+    // Private runs are the extra ones that `--seed` adds. A failure's seed and link would reveal
+    // them while students can still resubmit, so withhold the results until grades are published.
     let is_withheld = has_private_runs && !grade.scenarios.is_empty();
     let error = error_in_first_run(grade);
     let output = match (grade.mark.points, error) {
@@ -57,7 +58,8 @@ fn error_in_first_run(grade: &Grade) -> Option<&Failure> {
     (failure.kind == Kind::Error && first.runs == [Verdict::Failed]).then_some(failure)
 }
 
-/// The one test that a student sees at once; none if the first run reached no verdict.
+/// The only test that a student sees while the results are withheld: whether the program's first
+/// run raised an error. Returns none if that run reached no verdict.
 fn load_check(grade: &Grade) -> Option<Value> {
     let (status, output) = match error_in_first_run(grade) {
         Some(error) => ("failed", found(error)),

@@ -44,8 +44,9 @@ impl Owner {
     pub fn of_export(file: &str) -> Option<Self> {
         let words: Vec<_> = file.split('_').collect();
         match words.iter().position(|word| *word == "assignsubmission") {
-            // Try Canvas first, since a Canvas student can put this word in a file's name.
-            // Otherwise it is Moodle's, where some sites have underscores in names.
+            // Moodle puts this word in its names, but try Canvas first, since a Canvas student can
+            // put it in a file's name too. Moodle gets all the words before it, because some sites
+            // have underscores in students' names.
             Some(at) => Self::in_canvas(&words[..=at]).or_else(|| Self::in_moodle(&words[..at])),
             None => Self::in_canvas(&words),
         }

@@ -157,7 +157,8 @@ impl<'a> Archive<'a> {
         let mut count = zip.len();
         for index in 0..zip.len() {
             let raw = zip.by_index_raw(index).map_err(damaged)?;
-            // Many tools write UTF-8 without saying so.
+            // Many tools write names in UTF-8 without setting the zip flag that says so. Try UTF-8
+            // first.
             let path = match str::from_utf8(raw.name_raw()) {
                 Ok(path) => path.replace('\\', "/"),
                 Err(_) => raw.name().map_err(damaged)?.replace('\\', "/"),

@@ -40,8 +40,8 @@ pub fn write(session: &Session, pane: usize, out: &mut dyn Write) -> Result<(), 
     Ok(())
 }
 
-/// Tests the avalanche effect of a program's hash. The test has a run of its own, because a program
-/// that handles the real keys may fail on the probe keys.
+/// Tests the avalanche effect of a program's hash, by hashing `probes` with their bits flipped. The
+/// test has a run of its own, because a program that handles the real keys may fail on these.
 fn avalanche_of_program(session: &Session, probes: &Probes) -> Result<Finding, Failure> {
     let params = [("keys", "1"), ("strategy", "modulo")];
     let request = RecordingRequest {

@@ -49,7 +49,8 @@ pub fn question(item: &Item, source: &str) -> String {
 /// The feedback on any answer.
 pub fn solution(item: &Item) -> String {
     let link = escaped(&item.link);
-    // A bare fragment would lead to the platform's own page.
+    // Without `--site`, the link is only a URL fragment, which would lead to the learning
+    // platform's own page. So show it as text.
     let run = if link.starts_with('#') {
         format!("To watch the run, add <code>{link}</code> to the address of your Faultline site.")
     } else {

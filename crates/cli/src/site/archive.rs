@@ -15,7 +15,8 @@ use crate::failure::{Failure, one_line, say};
 
 /// The folder that holds the built site.
 pub const PAGE: &str = "page";
-/// The cache that lets the built-in lessons be published in any course, with or without solutions.
+/// The folder of tapes and article illustrations made in advance for the built-in lessons, with and
+/// without solutions. Any course that includes those lessons can reuse them.
 pub const CACHE: &str = "assembled";
 
 /// The path of one of these folders, whether or not it exists.
@@ -32,8 +33,8 @@ pub fn prepare() -> Result<ExitCode, Failure> {
     fs::create_dir_all(&folder)
         .map_err(|why| Failure::Failed(format!("cannot create {}: {why}", folder.display())))?;
     let cache = Cache::new(&FileSystem, Some(folder));
-    // Adopt the page's files but not its finished articles, so that their illustrations are made
-    // again and cached.
+    // Seed the cache with the page's files, but not with its finished articles. They are then made
+    // again, which puts their illustrations in the cache.
     cache.adopt(|name| page.file(name));
     let selection = Selection::new(built_in()?, Files::new());
     let course = compiled(&selection, BUILT_IN_NAME)?;

@@ -75,8 +75,9 @@ pub fn add_missing_source(page: &mut Site) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The page of a checkout around the executable or the working directory. An installed executable
-/// outlives the checkout's changes, so it takes only a page that was built from its own source.
+/// The built page in a checkout that contains the executable or the working directory. The checkout
+/// may have changed since a release executable was built, so such an executable accepts only a page
+/// that was built from its own source.
 fn in_checkout(archive_page: &Path) -> Result<Option<Site>, Failure> {
     let here = env::current_dir().unwrap_or_default();
     let mut folders = archive_page.ancestors().chain(here.ancestors());

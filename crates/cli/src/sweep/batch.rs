@@ -44,8 +44,9 @@ pub enum BatchFailure {
     Undecided(String),
 }
 
-/// Each run's metric and early end, by name. Floats are sent as their bits, because parsing JSON
-/// may change a float's last digit.
+/// For each run, the named numbers that the sweep needs: its metric and, if it ended early, the
+/// time of that. Floats are sent as their bits, because parsing JSON may change a float's last
+/// digit.
 type Report = Result<Vec<Vec<(String, u64)>>, BatchFailure>;
 
 /// Fills in all results of a sweep.

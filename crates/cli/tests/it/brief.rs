@@ -210,7 +210,8 @@ fn only_the_design_decides_however_it_is_handed_in() {
 #[test]
 fn a_file_may_omit_a_fixed_setting_but_not_contradict_it() {
     let scratch = course("brief-omission");
-    // The studio's default rate is 100.
+    // The brief fixes the rate at 50, and the studio's default is 100. An omitted rate must get the
+    // brief's value.
     for (line, code, expected_text) in [
         ("", 0, "does not set Customers.rate"),
         ("rate = 100", 1, "fixed at 50"),

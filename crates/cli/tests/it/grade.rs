@@ -91,7 +91,8 @@ fn a_failure_is_shrunk_and_its_link_replays_it() {
 #[test]
 fn a_pass_names_the_lines_that_no_test_ran() {
     let scratch = course("grade-untested");
-    // Line 12 runs only after a restart, so every scenario must count.
+    // Line 12 runs only after a restart, so it would be listed as untested unless the coverage of
+    // all scenarios is combined.
     let restart = "    def on_start(self):\n        if self.disk:\n            pass\n";
     let unused = "    def unused(self):\n        a = 1\n        b = 2\n\n        return a + b\n";
     scratch.write("spare.py", [SOLUTION, restart, unused].concat());
@@ -196,7 +197,8 @@ fn a_seed_adds_other_runs_and_gives_the_same_ones_again() {
 #[test]
 fn every_kind_of_hand_in_gets_its_own_verdict() {
     let scratch = course("grade-kinds");
-    // The links hold a run without faults, in which both programs work.
+    // The links hold a run without faults, in which both programs work. Grading must ignore that
+    // run and use the suite's.
     let saved = |args: &str| scratch.call(&format!("run 01-ids {args}")).out;
     let right = saved("--code right.py --link");
     let wrong = saved("--code forgets.py --link");

@@ -181,7 +181,8 @@ fn gradescope_shows_nothing_of_a_later_run_early() {
     let scratch = course("book-no-leak");
     let (_, solution_output) = results_before_publishing(&scratch, SOLUTION);
     assert!(solution_output.contains("\"passed\""), "{solution_output}");
-    // Only after a restart does a node find something on its disk.
+    // This program raises only after a restart, when its disk is no longer empty. So it fails in a
+    // later run, and not in the first.
     let spy = STARTER.replace(
         "self.count = 0",
         "self.count = 0\n        assert not self.disk, 'a secret'\n        self.disk['up'] = 1",

@@ -1,5 +1,5 @@
-//! The five guides as acceptance tests. Four are transcripts, which are replayed in
-//! `faultline repl`; the simulator's proposal is a program.
+//! The five guides as acceptance tests. Four are transcripts, which are replayed in `faultline
+//! repl`. The fifth, a proposal for a simulator, is tested by running its program.
 //!
 //! | line | meaning |
 //! | --- | --- |

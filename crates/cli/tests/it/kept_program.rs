@@ -44,7 +44,8 @@ fn a_build_is_reused_until_the_source_changes() {
     assert_eq!(scratch.read("got/page/index.html"), "The page.");
     succeeds(scratch.shell("test -x got/faultline && test -f got/prepare-archive"));
 
-    // The first build has been deleted by the time its source comes back.
+    // Only the latest three builds are kept, so the first has been deleted by the time the loop
+    // returns to its source, the empty file.
     for version in ["1", "2", "3", ""] {
         change("crates/cli/src/main.rs", version);
         assert!(!is_found());

@@ -164,7 +164,8 @@ fn each_anomaly_of_a_log_is_named() {
             "key: committed[key] + 9",
         ),
     ] {
-        // Reversed offsets also contradict the polls, unless those return nothing.
+        // The edit that negates offsets would also make them contradict the polls, which is a
+        // different anomaly. So in that case, make the polls return nothing.
         let empty_polls = (
             "msgs=msgs",
             if new == "-len(log)" {
@@ -315,8 +316,8 @@ fn total_availability_allows_no_failed_request() {
     );
     expect("passed", AVAILABLE, &[rejects_four_ops], set);
     expect("Unavailable", AVAILABLE, &[rejects_four_ops], &total);
-    // Only the final read has more than four operations, and it may fail because Maelstrom has no
-    // such read.
+    // Only the final read has more than four operations. Rejecting it does not violate total
+    // availability, because the real Maelstrom makes no such read.
     let rejects_over_four_ops = rejects_four_ops.1.replace("== 4", "> 4");
     let many_keys = format!("{total} keys=5");
     expect(
@@ -371,7 +372,8 @@ fn efficient_broadcast_is_measured_under_maelstroms_rules() {
         assert_eq!(metrics["passed"], 1, "{metrics}");
         let figure = |name: &str| metrics[name].as_f64().unwrap();
         assert_eq!(figure("messages_per_op") < 20.0, is_efficient, "{metrics}");
-        // Two hops and a batch take at most 400 ms, and crossing the grid takes up to 800 ms.
+        // The efficient solution takes at most 400 ms: two hops through its hub, and a wait for the
+        // batch. The other crosses the grid, which takes up to 800 ms.
         assert_eq!(figure("stable_ms_max") <= 400.0, is_efficient, "{metrics}");
         assert!(
             (1.0..figure("stable_ms_max")).contains(&figure("stable_ms_p50")),

@@ -211,7 +211,8 @@ fn every_suite_with_a_nemesis_also_has_a_long_wait_for_a_fault_or_repair() {
                 previous = fault.at;
             }
         }
-        // Raft's timeouts are a fraction of a second.
+        // Lesson 40 is Raft, whose timeouts are a fraction of a second, so a shorter wait is
+        // enough.
         let min_seconds = if suite.lesson == "40-own-store" {
             5
         } else {

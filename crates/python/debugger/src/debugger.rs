@@ -149,7 +149,8 @@ impl Debugger {
     }
 
     fn follow_cursor(&mut self, cursor: Moment) {
-        // Several calls can share a moment, and the cursor cannot say which is meant.
+        // Several calls can share a moment, and the cursor cannot say which is meant. So keep the
+        // selected call while the cursor is at its moment.
         let is_on_selected = self.selected.is_some_and(|index| {
             let moment = self.history.moments[index];
             self.elapsed == index + 1
@@ -264,7 +265,8 @@ impl Debugger {
             let argument = format!("{key:?}");
             let mut calls = history.trace.calls.iter();
             calls.position(|call| {
-                // Parameters with defaults, such as a seed, may follow the key.
+                // Match only the start of the arguments, because parameters with defaults, such as
+                // a seed, may follow the key.
                 let values = call.arguments.split_once('=').unwrap_or_default().1;
                 call.origin == Origin::Batch && values.starts_with(&argument)
             })
@@ -272,8 +274,8 @@ impl Debugger {
         let fatal = history.fatal_call();
         let fatal = fatal.filter(|index| history.moments[*index].at <= at);
         let first = self.matches.first().filter(|_| history.is_timeless);
-        // If a driver finished an operation at that time, prefer it to any that the driver then
-        // began.
+        // A program that drives the run may finish one operation and begin the next at the same
+        // time. Take its first call at that time, which is the one that finished.
         let resumed = history.indices().find(|index| {
             history.call(*index).origin == Origin::Driver && history.moments[*index].at == at
         });
@@ -296,7 +298,8 @@ impl Debugger {
     fn show_suspect(&mut self, word: &str) -> Option<String> {
         let selected = self.selected?;
         let at = self.history.moments[selected].at;
-        // A node that resumes after a pause runs several calls at once.
+        // A node that resumes after a pause runs several calls at the same time, so the change may
+        // be in one of the others.
         let simultaneous = (self.matches.iter().copied().rev())
             .filter(|index| self.history.moments[*index].at == at);
         let change = [selected]
@@ -334,7 +337,7 @@ impl Debugger {
             return;
         }
         self.refocused = Some(index);
-        // Two traces would not fit in memory together.
+        // Drop the old trace first, because two would not fit in memory together.
         self.history = History::default();
         self.history = History::new(python, &self.subject, Focus::Call(index));
         self.matches = self.filter.apply(&self.history);

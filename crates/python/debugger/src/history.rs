@@ -162,14 +162,15 @@ impl History {
         let effects = self.call(index).effects.iter().enumerate();
         let sends: Vec<_> = effects
             .filter_map(|(position, effect)| match &effect.kind {
-                // The host refuses a message to an unknown node, but still sends the messages after
-                // it.
+                // A message to an unknown node is refused and has no trace entry. The messages
+                // after it are still sent, so skip it to keep effects and entries aligned.
                 EffectKind::Send { to: Some(name), .. } if !self.is_node(name) => None,
                 EffectKind::Send { to, .. } => Some((position, to.is_none())),
                 _ => None,
             })
             .collect();
-        // All the broadcasts of one node have the same receivers.
+        // A broadcast is one effect, but has an entry for each receiver. All the broadcasts of one
+        // node have the same receivers, so they share equally the entries that single sends leave.
         let broadcasts = sends.iter().filter(|(_, is_to_all)| *is_to_all).count();
         let peers = entries.len().saturating_sub(sends.len() - broadcasts) / broadcasts.max(1);
         let effects = sends.into_iter().flat_map(|(position, is_to_all)| {
@@ -236,7 +237,8 @@ impl History {
     /// Whether a call left just one coroutine waiting, so that there is no doubt which one resumes.
     pub fn has_one_wait(&self, index: usize) -> bool {
         let events = self.call(index).events.as_deref().unwrap_or_default();
-        // Nested coroutines are suspended together.
+        // Nested coroutines are suspended together, with a `Suspend` event each, so consecutive
+        // ones count as a single wait.
         let runs = events.chunk_by(|left, right| left.kind == right.kind);
         let waits = runs.filter(|run| run[0].kind == EventKind::Suspend);
         waits.count() == 1 && self.continuations(index).len() == 1

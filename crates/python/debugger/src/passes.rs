@@ -17,7 +17,8 @@ pub fn of(call: &Call, last: Option<usize>) -> Vec<Pass<'_>> {
     let mut passes: Vec<Pass> = Vec::new();
     for (index, event) in call.events.iter().flatten().enumerate() {
         let open = match event.kind {
-            // A lambda's arguments and its body share a line.
+            // Entering a lambda and running its body are two events on the same line, so they make
+            // one pass.
             EventKind::Line => passes
                 .last_mut()
                 .filter(|pass| pass.place == event.place && pass.has_just_entered()),

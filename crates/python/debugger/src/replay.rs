@@ -33,8 +33,8 @@ pub struct TurnContext {
     /// The delivery, timer, command or start that the node was handling.
     pub trigger: Option<Entry>,
     pub sent: Vec<Entry>,
-    /// Whether the trigger was passed to the program, as it is to a node's handler but not to a
-    /// policy.
+    /// Whether the trigger was passed to the program. A node's handler receives it, but a policy,
+    /// such as a load balancer's `pick`, does not.
     pub is_handler: bool,
 }
 
@@ -104,7 +104,8 @@ impl Replay {
             }
         }
         for (index, (turn, function)) in requested_turns.iter().enumerate() {
-            // A node that resumes after a pause can have several turns in one step.
+            // A node that resumes after a pause can have several turns in one step, so pair its
+            // turns with its triggers in order.
             let earlier = requested_turns[..index]
                 .iter()
                 .filter(|(other, _)| other.node == turn.node);

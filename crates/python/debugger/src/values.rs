@@ -124,7 +124,8 @@ pub fn describe_changes(
             _ => describe_changes(&format!("{name}{key}"), before, after, out),
         }
     }
-    // The change is in the type, or among the parts that were left out.
+    // No part that the trace kept has changed, so the change is in the type or among the parts that
+    // were left out. Show the type and the size instead.
     if out.len() == count {
         let sized = |value: &Value| format!("{} of {}", value.text, size(value));
         out.push(format!("{name}: {} \u{2192} {}", sized(old), sized(new)));

@@ -106,7 +106,8 @@ pub fn answer(encoded: &[u8], progress: &js_sys::Function) -> Vec<u8> {
     postcard::to_allocvec(&reply).unwrap_or_default()
 }
 
-/// Registers the protocol that came with a request. The lesson's build has checked it.
+/// Registers the protocol that came with a request. Errors are ignored, because the protocol was
+/// checked when its lesson was built.
 fn install(name: &str, source: &str) {
     if !source.is_empty()
         && protocol::find_exact(name, source).is_none()

@@ -23,7 +23,8 @@ const EVENTS_PER_CLOCK_CHECK: u64 = 4;
 
 thread_local! {
     static LIVE: RefCell<Option<Live>> = const { RefCell::new(None) };
-    /// The current request's deadline. A recording outlives the request that began it.
+    /// The current request's deadline. It is not stored in the recording's clock, because later
+    /// requests continue the same recording with deadlines of their own.
     static DEADLINE_MS: Cell<f64> = const { Cell::new(0.0) };
 }
 
@@ -44,7 +45,8 @@ pub fn live_until(encoded: &[u8]) -> Option<f64> {
     decode_request(encoded).map(|request| request.until as f64)
 }
 
-/// The request that the live recording has completed so far, if there is one.
+/// The live recording's position, if there is one: an encoded request for the part of the run that
+/// has been recorded so far.
 #[wasm_bindgen]
 pub fn position() -> Option<Vec<u8>> {
     let position = LIVE.with_borrow(|live| live.as_ref()?.position().cloned())?;
@@ -62,7 +64,8 @@ pub fn passes_through(encoded: &[u8], position: &[u8]) -> bool {
         })
 }
 
-/// Works for about `slice_ms` on a request that has taken `spent_ms`, and replies once it is done.
+/// Records for about `slice_ms`, continuing a request that has already taken `spent_ms`. Returns
+/// the encoded reply, or `None` if the recording is not finished yet.
 #[wasm_bindgen]
 pub fn advance(encoded: &[u8], spent_ms: f64, slice_ms: f64) -> Option<Vec<u8>> {
     let reply = match decode_request(encoded) {
@@ -76,8 +79,8 @@ pub fn advance(encoded: &[u8], spent_ms: f64, slice_ms: f64) -> Option<Vec<u8>> 
     Some(postcard::to_allocvec(&reply).unwrap_or_default())
 }
 
-/// Works for about `slice_ms` on a request's run up to a time. Returns whether there is no more to
-/// do.
+/// Records a request's run for about `slice_ms`, but only up to the virtual time `until`. Returns
+/// whether there is no more to do.
 #[wasm_bindgen]
 pub fn approach(encoded: &[u8], until: f64, slice_ms: f64) -> bool {
     decode_request(encoded).is_none_or(|mut request| {

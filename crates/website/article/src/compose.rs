@@ -88,7 +88,8 @@ impl Article {
         Self {
             questions: questions_of(files, &lesson),
             solutions: solutions.clone(),
-            // An incident's console and the studio need the whole window.
+            // An incident's console and the studio need the whole window, so their goals cannot be
+            // played in a frame within the article.
             plays_goals: !is_incident && lesson.opening.system != "studio",
             lesson,
             parts,
@@ -131,7 +132,8 @@ struct Composer<'a> {
     split_paragraphs: Vec<usize>,
     /// The programs that the reader has seen.
     listed_programs: Vec<String>,
-    /// The programs that the author left out. Only an exercise lists one of them by default.
+    /// The programs that the author left out with `listing = "none"`. Later steps do not list them
+    /// by default either, unless the step is an exercise.
     omitted_programs: Vec<String>,
 }
 
@@ -165,7 +167,8 @@ impl Composer<'_> {
         if lesson.has_protocol {
             self.add_folded_listing("The whole protocol in Python", &lesson.opening.code);
         }
-        // An incident's picture would give its cause away above the warning.
+        // Open the article with a figure, except for an incident, where it would give the cause
+        // away above the spoiler warning.
         if !self.is_incident
             && let Some(figure) = self.take_first_mechanism().or_else(|| self.opening_scene())
         {
@@ -376,7 +379,8 @@ impl Composer<'_> {
         is_marked: bool,
     ) {
         let plain_sentences: Vec<_> = narration.iter().map(|sentence| plain(sentence)).collect();
-        // The author's own `before` always leads up to the figure.
+        // The first sentence is the author's `before` text, if there is any, and it always stays
+        // ahead of the figure.
         let count =
             tense::before_figure(&plain_sentences).max(usize::from(!plan.before.is_empty()));
         if let Some(figure) = figure.take_if(|_| count < narration.len()) {

@@ -25,7 +25,8 @@ use crate::slider::Slider;
 use crate::wording::Wording;
 use crate::{Article, Solutions, page};
 
-/// The events that a figure may take to reach its moment, as for a step.
+/// The most events that may be simulated to reach the time that a figure shows. A lesson's step has
+/// the same limit.
 const MAX_EVENTS: u64 = 20_000_000;
 /// The least and the most real seconds that a figure plays for, if the run is long enough.
 const PLAY_SECONDS_RANGE: (f64, f64) = (4.0, 12.0);
@@ -95,8 +96,8 @@ impl Illustrator<'_> {
         if self.plays_goals {
             task.picture = starting_picture(goal, attempt.session()).unwrap_or_default();
         }
-        // Decisions and diagnoses are not listed, since they make sense only beside their
-        // questions.
+        // List no checklist or moves for a decision or a diagnosis, since they make sense only
+        // beside the goal's questions.
         let has_moves = !matches!(goal.kind(), Kind::Decide | Kind::Diagnose);
         if has_moves {
             let lines = attempt.board().checklist.into_iter();
@@ -130,8 +131,8 @@ impl Illustrator<'_> {
         let run = played.map_or(&scene.run, |(_, run)| run);
         let system = faultline_systems::find(&run.system).ok_or("its system is unknown")?;
         let slider = scene.plan.slider.as_ref();
-        // A stand-in for an unpublished program gets no slider, since only the lesson's own runs
-        // have tapes.
+        // A stand-in (the placeholder for an unpublished program) gets no slider. It can only
+        // replay the tapes of the lesson's own runs, and a slider would change the run.
         let slider = slider.filter(|_| !self.solutions.is_stand_in(&run.code));
         let mut slider = slider.and_then(|name| Slider::new(run, name.get_ref(), &scene.plan).ok());
 

@@ -64,7 +64,8 @@ impl Illustration {
 }
 
 impl Article {
-    /// All that its illustrations depend on, apart from the code and any withheld programs.
+    /// Everything that the article's illustrations depend on, for use in a cache key. It leaves out
+    /// Faultline's own code and any withheld programs.
     #[doc(hidden)]
     pub fn illustration_inputs(&self, files: &Files) -> Vec<u8> {
         let folder = format!("{}/", self.lesson.slug);

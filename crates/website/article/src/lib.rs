@@ -33,9 +33,10 @@ use parts::Part;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Solutions {
-    /// It shows those of goals, and those of exercises that the lesson has.
+    /// The article shows the solutions of goals, and any that the lesson has for its exercises.
     Shown,
-    /// No goal's solution is shown. The listed programs are stand-ins for unpublished ones.
+    /// No goal's solution is shown. The list holds the stand-ins: placeholder programs that replace
+    /// those which would give a solution away.
     Withheld(Vec<String>),
 }
 
@@ -93,8 +94,9 @@ pub fn lint(selection: &Selection) -> Vec<Diagnostic> {
         .collect()
 }
 
-/// The files in a lesson's folder, and the manifests of the lessons to which it is linked by a
-/// post-mortem or a debrief. While they and the lesson stay the same, so does its article.
+/// The files that an article depends on: those in its lesson's folder, and the `lesson.toml` of
+/// each lesson linked to it by an incident's post-mortem or a brief's debrief. While they and the
+/// lesson stay the same, so does the article.
 pub fn sources_of(files: &Files, lesson: &Lesson) -> Files {
     let folder = format!("{}/", lesson.slug);
     let uses = [

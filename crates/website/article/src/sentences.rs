@@ -78,7 +78,8 @@ pub fn join(sentences: impl IntoIterator<Item = Vec<Inline>>) -> Vec<Inline> {
         .into_iter()
         .filter(|sentence| !sentence.is_empty())
     {
-        // Chinese and Japanese punctuation includes its space.
+        // Add no space after a Chinese or Japanese full stop or similar mark, which includes its
+        // own.
         if !paragraph.is_empty() && !plain(&paragraph).ends_with(['。', '？', '！']) {
             paragraph.push(Inline::Text(" ".to_owned()));
         }

@@ -67,7 +67,7 @@ fn points_below(sentence: &str) -> bool {
 }
 
 fn is_past(sentence: &str) -> bool {
-    // A supposition sets the scene, whatever its tense.
+    // A sentence such as "Suppose that node 2 was down" sets up the figure, despite its past tense.
     !sentence.starts_with("Suppose")
         && any_clause(sentence, |words| {
             (0..words.len()).any(|place| is_past_verb(&words[..place], words[place]))

@@ -6,7 +6,8 @@ use crate::Article;
 use crate::parts::{Part, Scene};
 
 impl Article {
-    /// Its words from the title to the further reading, with a line in brackets for each exhibit.
+    /// The article's text from the title to the further reading. Each figure, listing, question or
+    /// task has a label in square brackets.
     pub fn text(&self) -> String {
         let mut paragraphs = vec![format!("# {}", self.headline())];
         paragraphs.extend(self.parts.iter().map(|part| self.text_of(part)));

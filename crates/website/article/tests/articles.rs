@@ -270,7 +270,8 @@ fn a_lesson_without_article_settings_reads_as_an_essay() {
             "<label class=right><input type=radio name=prediction-5>Some<",
         ],
     );
-    // The gap between transfers makes no difference to either moment.
+    // The lesson's first control, `transfer_gap`, changes neither figure, so both sliders use its
+    // second.
     let figures = figures
         .iter()
         .map(|figure| (&*figure.run.step, &*figure.param));

@@ -14,7 +14,8 @@ const TOP_LEVEL_SOURCES: &str = ".cargo .ci .gitattributes .github .gitignore AR
     requirements-dev.txt ruff.toml src static tests tsconfig.json webdriver.json";
 /// Folders that tools make, at any depth.
 const GENERATED_FOLDERS: [&str; 3] = ["target", "node_modules", "__pycache__"];
-/// New code that a build needs before it has been added to git, as pathspecs.
+/// Git pathspecs for files that count as source even if they are untracked, because a build needs
+/// new code before it has been added to git.
 const NEW_CODE: [&str; 9] = [
     "crates/*/Cargo.toml",
     "crates/*/build.rs",

@@ -32,8 +32,8 @@ pub fn check_environment(program: &[u8]) -> Result<(), String> {
 /// # Errors
 /// The problem, as a phrase that follows the program's name.
 pub fn check_glibc(program: &[u8]) -> Result<(), String> {
-    // Each symbol version is an entry of its own in the table of zero-terminated strings, or, if
-    // the linker merges strings, the end of one.
+    // Symbol versions are in a table of zero-terminated strings. If the linker merges strings, one
+    // may be only the end of an entry, so search for the prefix anywhere.
     const PREFIX: &[u8] = b"GLIBC_2.";
     let minor = |start: usize| {
         let rest = &program[start + PREFIX.len()..];

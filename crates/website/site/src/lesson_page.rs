@@ -50,8 +50,8 @@ pub fn is_page(name: &str) -> bool {
     name != crate::INDEX && name.ends_with(".html") && !name.contains('/')
 }
 
-/// Whether a file only stands in for a lesson, in a link preview or until the program has
-/// downloaded.
+/// Whether a file only stands in for a lesson: its page or card for link previews, or a still that
+/// is shown until the WebAssembly has downloaded.
 pub fn is_stand_in(name: &str) -> bool {
     is_page(name) || link_preview::made_card(name).is_some() || name.ends_with(STILL_SUFFIX)
 }

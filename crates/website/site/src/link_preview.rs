@@ -1,7 +1,8 @@
-//! The preview that a chat shows for a link to a page: its Open Graph tags, and a lesson's card.
+//! The preview that a chat app shows for a link to a page: its Open Graph tags, and a lesson's
+//! card, which is a picture of its first step.
 //!
-//! A chat may fetch a picture again long after the link was shared, so the cards lie outside the
-//! version's folder.
+//! A chat app may fetch a picture again long after the link was shared, so the cards lie outside
+//! the version's folder, whose name changes with each version of the site.
 
 use crate::lesson_page::LessonPage;
 use crate::title::{DESCRIPTIONS, TITLES, escaped};

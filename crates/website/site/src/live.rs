@@ -1,8 +1,8 @@
 //! A site that is served while it is built: a script in each open page long-polls for updates,
 //! shows the build's progress, and reloads the page when there is a new version.
 //!
-//! The server starts before the build does. Workers wait for the Python engine in
-//! `static/code/build.js`, so its arrival reloads nothing.
+//! The server starts before the build does. The page's workers wait for the Python engine to be
+//! built (see `static/code/build.js`), so the page need not reload when it is ready.
 
 mod cargo;
 mod step;

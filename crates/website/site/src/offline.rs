@@ -15,7 +15,7 @@ pub const SERVICE_WORKER: &str = "sw.js";
 /// integrity attribute. Its version is a hash of all its contents.
 pub fn filled(script: &str, files: &Files) -> Result<String, String> {
     let entry = |(name, content): (&String, &Vec<u8>)| {
-        // The browser asks for the folder.
+        // List an `index.html` under its folder's address, which is what the browser requests.
         let address = if name == INDEX {
             "./"
         } else {

@@ -6,7 +6,8 @@ use serde_json::Value;
 
 use crate::{Site, SiteAddress};
 
-/// The folder whose address students type, which is therefore outside the version's folder.
+/// The folder of the join page. Students type its address, so it is kept outside the version's
+/// folder, whose name changes.
 pub const JOIN: &str = "join";
 pub const JOIN_PAGE: &str = "join/index.html";
 /// A page that redirects `join` to `join/`, as a web server does for any folder.
@@ -80,7 +81,8 @@ pub fn owns(name: &str, version: &str) -> bool {
     name.starts_with(&format!("{JOIN}/")) || name.starts_with(&format!("{version}/{SCRIPTS}/"))
 }
 
-/// The join page, after its scripts have moved. Each folder is empty, or ends with a slash.
+/// Rewrites the join page's links after its scripts have moved from the folder `from` to `to`. Each
+/// folder is empty, or ends with a slash.
 pub fn relinked(html: &[u8], from: &str, to: &str) -> Vec<u8> {
     let [from, to] = [from, to].map(|folder| format!("=\"../{folder}{SCRIPTS}/"));
     String::from_utf8_lossy(html)

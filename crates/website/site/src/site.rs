@@ -54,7 +54,8 @@ pub struct Site {
 }
 
 impl Site {
-    /// Reads a site, published or not. A published one loses its articles, which name its version.
+    /// Reads a site, published or not. A published one's articles are set aside for `former_file`,
+    /// because they refer to its version.
     ///
     /// # Errors
     /// A file that cannot be read, or a folder that holds no Faultline site.
@@ -270,8 +271,8 @@ impl Site {
     }
 }
 
-/// Rewrites an article to load its files from a version's folder, and to know whether the program
-/// is compressed.
+/// Rewrites an article to load its files from a version's folder, and adds `data-compressed` if the
+/// page's WebAssembly is compressed.
 fn versioned_article(html: &[u8], folder: &str, version: &str, is_compressed: bool) -> Vec<u8> {
     let mut html = String::from_utf8_lossy(html)
         .replace(VERSION_PREFIX, &format!("{VERSION_PREFIX}{version}"));

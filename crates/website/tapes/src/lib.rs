@@ -55,9 +55,9 @@ pub fn record(request: &RecordingRequest) -> Result<(Recorded, Vec<u8>)> {
     Ok((recorded, file))
 }
 
-/// Records the opening, every step's moment and what its button leads to. Where the learner writes
-/// a program, both the editor's program and any solution are recorded. A protocol's playground gets
-/// its scenarios recorded too.
+/// Records a lesson's opening run, and the run at each step before and after its button is pressed.
+/// Where the learner writes a program, both the editor's program and any solution are recorded. A
+/// protocol's playground gets its scenarios recorded too.
 ///
 /// # Errors
 /// The first failure of a program that the lesson supplies for a step. The other steps are still

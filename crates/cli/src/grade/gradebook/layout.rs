@@ -28,7 +28,9 @@ pub struct Layout {
 impl Layout {
     pub fn of(sheet: &Sheet, options: &Options) -> Result<Self, String> {
         let is_participant = |row: &Vec<Cell>| !digits_at_end(&row[0].text).is_empty();
-        // Canvas does not translate these headings, but Moodle translates all of its own.
+        // Canvas does not translate these headings, so they identify its gradebook. Moodle
+        // translates all of its own, so its worksheet is recognised by the participant's number in
+        // each row.
         match (column(sheet, "ID"), column(sheet, "Section")) {
             _ if sheet.rows.len() < 2 => Err("it has no students".to_owned()),
             (Some(id), Some(section)) => Self::canvas(sheet, options, id, section),
@@ -100,7 +102,8 @@ impl Layout {
                 headings_from(points + 2),
             ));
         }
-        // The maximum grade, or else a scale, follows the grade.
+        // The column after the grade holds the maximum grade. If the assignment is marked on a
+        // scale, it holds the scale instead, which is refused for not being a number.
         let (max_points, decimal_mark) =
             parse_max_points(&rows[0][points + 1].text, &rows[1][points + 1].text)?;
         if rows[1..]

@@ -29,7 +29,8 @@ impl Gradebook {
 
     /// Whether Canvas has named a file after this student, and not after a group.
     pub(super) fn is_named_after(&self, row: &[Cell], owner: &Owner) -> bool {
-        // A file's name has the surname first, but a gradebook may have it last.
+        // A file's name has the surname first, but a gradebook may have it last, so try every
+        // rotation of the listed name's words.
         let listed = words(&self.full_name(row));
         let given = words(&owner.name).concat();
         (0..listed.len().max(1)).any(|at| listed[at..].concat() + &listed[..at].concat() == given)
@@ -61,7 +62,9 @@ impl Gradebook {
             &|row| has_id(row, &owner.id) && self.is_named_after(row, owner),
             &|row| has_id(row, &owner.id) || has_id(row, &owner.other_id),
         ])?;
-        // `ann_2_10_final.py` must not give its points to whoever has the ID 2.
+        // A short number in a file's name may not be an ID at all: `ann_2_10_final.py` must not
+        // give its points to whoever has the ID 2. So a short ID counts only if the name matches
+        // too.
         let row = &self.sheet.rows[rows[0]];
         let name = case_folded(&owner.name);
         let listed = words(&self.full_name(row));
@@ -88,7 +91,9 @@ impl Gradebook {
         };
         let name = as_file_name(&owner.name);
         let given = words(&owner.name);
-        // Older versions put the group before a member's name, and some sites add a login.
+        // Older versions of Moodle put the group before a member's name, and some sites add a
+        // login. So as a last resort, accept a hand-in's name that merely contains the listed
+        // name's words.
         let is_part_of_name = |listed: &str| {
             let listed = words(listed);
             !listed.is_empty() && listed.iter().all(|word| given.contains(word))
@@ -156,8 +161,8 @@ fn words(name: &str) -> Vec<String> {
 
 /// A name as Moodle puts it into a zip file, with a space for each underscore.
 ///
-/// Moodle's `PARAM_FILE` drops control characters and some signs, among them the first of an HTML
-/// entity, and its zip library then turns `*` and `?` into underscores.
+/// Moodle's `PARAM_FILE` drops control characters and some punctuation. That includes the `&` of an
+/// HTML entity, so `&amp;` becomes `amp;`. Its zip library then turns `*` and `?` into underscores.
 fn as_zip_name(name: &str) -> String {
     let is_kept = |c: &char| !c.is_control() && !"&<>\"`|':\\/".contains(*c);
     let without = |name: String, entity: &str| name.replace(entity, "");

@@ -67,7 +67,8 @@ impl Executable {
         let text = String::from_utf8_lossy(head);
         let name = quoted(&self.name);
         let first_line = text.split('\n').next().unwrap_or_default();
-        // A Rust file may start with an attribute such as `#![allow(unused)]`.
+        // `#![` is not a shebang: a Rust file may start with an attribute such as
+        // `#![allow(unused)]`.
         let shebang = first_line
             .strip_prefix("#!")
             .filter(|rest| !rest.starts_with('['));

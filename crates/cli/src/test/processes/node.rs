@@ -127,7 +127,8 @@ impl Node {
         }
         let status = self.group.child.try_wait().ok().flatten();
         if status.is_some() || !self.is_stdout_open {
-            // A descendant may hold the pipes open for ever.
+            // Wait for both the exit and the end of the output, but only for `EXIT_GRACE`, because
+            // a descendant may hold the pipes open for ever.
             let is_overdue = now.since(*self.ending_since.get_or_insert(now)) > EXIT_GRACE;
             let is_complete = status.is_some() && !self.is_stdout_open && !self.is_stderr_open;
             return (is_complete || is_overdue).then(|| EventKind::Exited(describe_exit(status)));

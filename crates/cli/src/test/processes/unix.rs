@@ -44,7 +44,8 @@ impl Group {
             .map_err(|why| io::Error::other(format!("/bin/sh: {why}")))?;
         command.env(family::VARIABLE, &mark);
         let spawned = command.process_group(pid(&guard).as_raw()).spawn();
-        // Waiting closes the guard's input.
+        // If the program did not start, end its guard. `wait` closes the guard's input, which makes
+        // it exit.
         let child = spawned.inspect_err(|_| _ = guard.wait())?;
         Ok(Self {
             child,

@@ -40,11 +40,12 @@ impl Debugger {
         writes.retain(|write| !is_loop_variable(text(&source, write.line), write.target));
         let (header, body, variable) = accumulator(&source, &passes, &writes)?;
         // If a loop is written on one line, its body's passes have the header's line number too.
+        // They are told apart by their assignment to the accumulator.
         let is_header = |pass: &Pass| {
             pass.place.line == header && assignments(pass).all(|(target, _)| target != variable)
         };
 
-        // The positions in `rows` of the loop's passes.
+        // `rounds` will hold the position in `rows` of each iteration of the loop.
         let mut rows = Vec::<HashRow>::new();
         let mut rounds = Vec::new();
         let mut round_label = None;

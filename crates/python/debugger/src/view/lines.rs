@@ -197,7 +197,8 @@ pub fn omitted(call: &Call) -> u64 {
 
 /// The notes on one pass of a call.
 pub fn notes(history: &History, index: usize, pass: &Pass) -> Vec<Note> {
-    // In `self.logs.setdefault(key, []).append(item)`, only the change is worth a note.
+    // If a line changed something, omit its notes on values that stayed the same. For example, in
+    // `self.logs.setdefault(key, []).append(item)`, only the change is worth a note.
     let has_assigned = (pass.events.iter()).any(|event| matches!(event, EventKind::Assign { .. }));
     let mut notes: Vec<_> = (pass.events.iter())
         .filter(|event| !(has_assigned && matches!(event, EventKind::Unchanged { .. })))

@@ -19,7 +19,8 @@ impl Debugger {
     pub(super) fn output(&self) -> Page {
         let mut all = Vec::new();
         for (index, call) in self.history.trace.calls.iter().enumerate() {
-            // A call that prints too much keeps its first and last lines.
+            // A call that prints too much keeps its first and last lines, so any gap goes in the
+            // middle.
             let (start, end) = call.prints.split_at(call.prints.len() / 2);
             all.extend(start.iter().map(|line| (index, Printed::Line(line))));
             match (call.omitted_prints, all.last_mut()) {

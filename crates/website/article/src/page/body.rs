@@ -77,8 +77,9 @@ pub fn question(name: &str, question: &Prediction) -> String {
     )
 }
 
-/// The link to a goal or an exercise in the step-by-step view. If it has the address of a frame,
-/// `static/article/goal.js` opens that in its place.
+/// The link to a goal or an exercise in the step-by-step view. If the goal can be played within the
+/// article, the link also has a `data-frame` address, which `static/article/goal.js` opens in a
+/// frame instead.
 pub fn try_it(article: &Article, step: &str, goal: Option<&Goal>, title: &str) -> String {
     let slug = &article.lesson.slug;
     let to = escaped(&Address::of_step(slug, step));

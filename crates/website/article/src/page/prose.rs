@@ -17,8 +17,8 @@ pub fn words(words: &str) -> String {
     escaped(&html::unbroken(words))
 }
 
-/// Narration as HTML. Unless `is_marked`, its highlights have nothing to point at and become
-/// ordinary text.
+/// Narration as HTML. Its highlighted words point at parts of a figure or a listing. Unless
+/// `is_marked`, there is neither, so they become ordinary text.
 pub fn narration(text: &[Inline], is_marked: bool) -> String {
     let displayed = |inline: &Inline| match inline {
         Inline::Strong(inner) if !is_marked => inner.clone(),

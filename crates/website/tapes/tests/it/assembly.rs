@@ -211,8 +211,8 @@ fn the_cache_forgets_the_oldest_versions_of_the_code() {
     assert_eq!(remaining, [false, true, true, true]);
 }
 
-/// The walk lists runs without playing any recordings, whereas a reader plays them, so the two
-/// could differ. Each test seed selects the lesson with that number.
+/// `walk::runs_of` lists a lesson's runs without playing any recordings, whereas a reader plays
+/// them, so the two could differ. Each test seed selects the lesson with that number.
 #[test]
 fn a_reader_who_takes_every_step_asks_for_no_other_runs_than_the_walk() {
     let course = faultline_course::compile(&built_in()).unwrap();

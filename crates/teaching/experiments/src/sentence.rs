@@ -37,7 +37,7 @@ pub struct Sentence {
     /// The first invariant that the run violates.
     pub violation: Option<Violation>,
     /// The setting before the change, such as "with a fanout of 1". The headline shows it after the
-    /// earlier run's figure. It may be empty.
+    /// earlier run's figure, if it fits. It may be empty.
     pub circumstance: String,
 }
 

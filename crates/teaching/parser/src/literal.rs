@@ -196,8 +196,9 @@ impl AsteriskRun {
         let Self { before, after, .. } = *self;
         let follows_operand = before.is_alphanumeric() || ")]}|%!`$€£°′）".contains(before);
         let precedes_operand = after.is_alphanumeric() || "([{|-−+√`$€£（".contains(after);
-        // An asterisk that touches letters on both sides can still be emphasis if one of them is
-        // caseless, because Chinese has no spaces and Arabic joins its particles to the next word.
+        // Asterisks between two letters can still be emphasis, because Chinese has no spaces and
+        // Arabic joins its particles to the next word. A single one must lead from a caseless
+        // letter into a Latin word. A longer run needs only a caseless letter on either side.
         let is_emphasis = if self.span.len() == 1 {
             self.enters_latin_word()
         } else {

@@ -59,8 +59,8 @@ pub struct Shown {
     pub phase: Phase,
     /// The correct options; empty until the answer is revealed.
     pub correct: Vec<u8>,
-    /// If the vote is on a decision in a goal, the option that was tried on the projector; `None`
-    /// until the answer is revealed.
+    /// If the vote steers a goal's run, as one on a setting does, the option that was tried on the
+    /// projector. `None` for a quiz, and until the answer is revealed.
     pub played: Option<u8>,
 }
 

@@ -40,8 +40,8 @@ pub struct Question {
     /// The right options, once they are revealed.
     #[serde(default)]
     pub correct: Vec<u8>,
-    /// If the vote is on a decision in a goal, the option that was tried on the projector. It is
-    /// set once the answer is revealed.
+    /// If the vote steers a goal's run, as one on a setting does, the option that was tried on the
+    /// projector. It is set once the answer is revealed, and never for a quiz.
     #[serde(default)]
     pub played: Option<u8>,
     /// The right options in every phase, for the instructor's records. Students never receive it.

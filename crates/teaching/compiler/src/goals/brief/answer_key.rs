@@ -62,8 +62,8 @@ impl AnswerKey {
             .any(|condition| brief.holds(condition.get_ref(), design))
     }
 
-    /// The mistakes in the brief's rules, coaching prompts and idea that can be found without
-    /// running a design.
+    /// The mistakes that can be found without running a design: in the brief's terms (its rules,
+    /// faults, promises, coaching prompts and so on), and in its idea.
     pub(super) fn mistakes(&self, text: &str) -> Vec<Problem> {
         let brief = self.brief();
         let mut mistakes = brief.mistakes();

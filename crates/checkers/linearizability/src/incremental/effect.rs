@@ -1,5 +1,5 @@
-//! An operation's effect on a key. Values are kept in full, because it is not yet known which of
-//! them later responses will distinguish.
+//! An operation's effect on a key. Values are stored in full. The batch checker merges values that
+//! no response tells apart, but this checker cannot, because it has not seen the later responses.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

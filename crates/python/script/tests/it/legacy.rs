@@ -57,7 +57,9 @@ const ANYWHERE: &[(&str, &str)] = &[
     ),
 ];
 
-/// Idioms that mean something else in Python, and so need a `.star` file or another old idiom.
+/// Idioms that mean something else in Python. They keep their Starlark meaning only if the program
+/// is recognised as Starlark: it uses no Python-only feature, and either is a `.star` file or uses
+/// something that only Starlark had, such as `struct`.
 const IN_STAR_FILES: &[(&str, &str)] = &[
     (
         "print(str([\"a\", (1,), {\"k\": None}]), repr(\"it's\"))",

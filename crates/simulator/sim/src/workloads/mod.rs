@@ -1,6 +1,6 @@
 //! Three fixed benchmarks of the kernel.
 //!
-//! They use the real world, network, timers and outbox, with optional recording. They are specified
+//! They use the real `World`, network, timers and outbox, with optional recording. They are specified
 //! to the bit, so that independent implementations give the same results. Each has a baseline,
 //! called the *limit*: a bare loop over the standard library's binary heap that computes the same
 //! results with no abstraction.

@@ -1,5 +1,5 @@
-//! One large figure with its caption, which goes beside it, or beneath it if that lets the figure
-//! be much larger.
+//! A figure: one number in large type, such as "74.6%". Its caption goes beside it, or beneath it
+//! if that lets the number be much larger.
 
 use super::Text;
 use super::letters::Letters;

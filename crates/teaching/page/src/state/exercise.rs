@@ -18,8 +18,8 @@ pub(crate) struct ExerciseState {
 }
 
 pub(crate) struct Graded {
-    /// The program that was on the stage when the feedback arrived, or its stand-in. The feedback
-    /// applies only while the stage runs this program.
+    /// The program from the grader's link or, if that could not start, the lesson's starter program
+    /// that runs instead. The feedback applies only while the stage runs this program.
     program: String,
     pub feedback: Feedback,
     /// Whether the link's program could not start, so that the stage runs another.

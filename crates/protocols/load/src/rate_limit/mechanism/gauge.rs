@@ -17,7 +17,8 @@ const SLOTS_MAX: u32 = 30;
 pub struct Gauge {
     algorithm: Algorithm,
     capacity: u32,
-    /// Tokens that are left, or requests that wait or count.
+    /// The tokens left in a token bucket, the backlog of a leaky bucket, or the number of requests
+    /// counted in a window.
     level: f32,
     /// For a sliding log, the share of the window that each entry has left before it expires.
     time_left: Vec<f32>,

@@ -14,7 +14,8 @@ use super::{Shards, StoreId, tone};
 const MIN_SCALE_IN_FAIR_SHARES: f32 = 2.2;
 /// The counts of an earlier run are left out if the bars would be shorter than this, in units.
 const MIN_BAR_WIDTH: f32 = 3.5;
-/// The most rows that fit inside a phone's ring.
+/// The most nodes for which bars are drawn. On a narrow screen the bars go inside the hash ring,
+/// where no more rows fit.
 pub const NODES_MAX: usize = 6;
 
 /// Fills `area` with the bars, and names the fair share in the line beneath it.

@@ -184,13 +184,13 @@ pub fn watch(callback: Callback<EngineStatus>) -> EngineStatus {
 }
 
 /// [`watch`] for a protocol's stage, where any change needs the engine.
-pub fn watch_for_stage(callback: Callback<EngineStatus>) -> EngineStatus {
+pub fn preload_and_watch_stage(callback: Callback<EngineStatus>) -> EngineStatus {
     CLIENT.with_borrow_mut(Client::preload);
-    observe_for_stage(callback)
+    watch_stage(callback)
 }
 
-/// [`watch_for_stage`] without loading the engine, which a tape may make unnecessary.
-pub fn observe_for_stage(callback: Callback<EngineStatus>) -> EngineStatus {
+/// [`preload_and_watch_stage`] without loading the engine, which a tape may make unnecessary.
+pub fn watch_stage(callback: Callback<EngineStatus>) -> EngineStatus {
     CLIENT.with_borrow_mut(|client| {
         client.stage_watcher = Some(callback);
         client.engine_status()

@@ -32,9 +32,9 @@ impl Component for Waiting {
     fn create(ctx: &Context<Self>) -> Self {
         let notify = ctx.link().callback(|engine_status| engine_status);
         Self(if ctx.props().is_beside_editor {
-            engine::observe_for_stage(notify)
+            engine::watch_stage(notify)
         } else {
-            engine::watch_for_stage(notify)
+            engine::preload_and_watch_stage(notify)
         })
     }
 

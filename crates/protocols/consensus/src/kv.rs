@@ -1,8 +1,8 @@
 //! A key-value store replicated by [Raft](crate::raft), with concurrent clients. A checker tests
 //! whether the history of their operations is linearizable.
 
+mod checker;
 mod freshness;
-mod judge;
 mod mechanism;
 mod narration;
 mod picture;
@@ -26,8 +26,8 @@ use crate::raft::client::KEYS;
 use crate::raft::leadership::Leadership;
 use crate::raft::process::{CLIENT, Message, Node, Reads, Settings as Raft, Users};
 use crate::raft::{self, leader};
+use checker::HistoryChecker;
 use freshness::Commits;
-use judge::HistoryChecker;
 
 /// This system's entry in the registry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -241,7 +241,7 @@ impl System for Kv {
             .first_members()
             .map(|id| match world.node(id) {
                 Node::Server(server) if world.is_up(id) => {
-                    Some(server.chat.value(KEYS[0]).parse().unwrap_or(0))
+                    Some(server.state_machine.value(KEYS[0]).parse().unwrap_or(0))
                 }
                 _ => None,
             });
@@ -288,7 +288,7 @@ impl System for Kv {
             }
             Node::Server(server) => {
                 into.state("applied entries", &server.last_applied);
-                for (key, value) in server.chat.values.iter() {
+                for (key, value) in server.state_machine.values.iter() {
                     into.state(key, value);
                 }
                 into.disk("term", &run.disk(id).current_term);

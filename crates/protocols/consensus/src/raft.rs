@@ -3,7 +3,6 @@
 //! The algorithm is in `raft/server.rs`. This file connects it to the runtime: metrics, properties,
 //! commands and views.
 
-pub(crate) mod chat;
 pub(crate) mod client;
 mod commands;
 mod console;
@@ -22,6 +21,7 @@ pub(crate) mod rate;
 pub(crate) mod rpc;
 mod safety;
 pub(crate) mod server;
+pub(crate) mod state_machine;
 pub(crate) mod target;
 
 use std::fmt::Write;

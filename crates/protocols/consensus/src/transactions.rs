@@ -33,7 +33,7 @@ use bank::{Account, INITIAL_BALANCE};
 use group::Role;
 use history::History;
 use ledger::Ledger;
-use process::{Id, Line, Message, Node, Settings, Without, coordinator_name};
+use process::{Id, Line, Message, Node, OmittedRule, Settings, coordinator_name};
 use shard::Shard;
 
 /// This system's entry in the registry.
@@ -269,10 +269,10 @@ impl System for Transactions {
 
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let title = match world.config().without {
-            Without::Nothing => "Atomic transactions",
-            Without::Locks => "Without locks",
-            Without::Waiting => "Prepared shards abort on a timeout",
-            Without::WaitDie => "Without deadlock prevention",
+            OmittedRule::Nothing => "Atomic transactions",
+            OmittedRule::Locks => "Without locks",
+            OmittedRule::Waiting => "Prepared shards abort on a timeout",
+            OmittedRule::WaitDie => "Without deadlock prevention",
         };
         [title.into(), "two-phase commit".into()]
     }

@@ -36,7 +36,7 @@ use crate::charts::LONG_SECONDS;
 use crate::recorders::{Count, Rates};
 use circuit_breaker::{CircuitBreaker, State};
 use commands::scripted;
-use process::{Ask, End, Line, Message, Node, Outage, SERVER, SHOWN, Settings};
+use process::{End, Line, Message, Node, Outage, SERVER, SHOWN, ServerCommand, Settings};
 use server::Server;
 
 /// This system's entry in the list of all systems.
@@ -321,8 +321,8 @@ impl System for Breaker {
             Outage::Short => (5, 8),
         };
         vec![
-            (Time::from_secs(fails), scripted(Ask::Fail)),
-            (Time::from_secs(recovers), scripted(Ask::Recover)),
+            (Time::from_secs(fails), scripted(ServerCommand::Fail)),
+            (Time::from_secs(recovers), scripted(ServerCommand::Recover)),
         ]
     }
 
@@ -432,7 +432,7 @@ impl System for Breaker {
                 );
                 into.state("in service", &(station.active() - station.waiting() as u32));
                 into.state("queue", &station.waiting());
-                into.state("queued but timed out", &server.waiting_in_vain(run));
+                into.state("queued but timed out", &server.abandoned_in_queue(run));
             }
             Node::Client(client) => {
                 if let Some(breaker) = client.breaker {

@@ -25,8 +25,8 @@ use faultline_sim::{
 };
 use faultline_view::{Label, View};
 
-use judge::{Call, Judge, Over};
-use process::{Ask, CLIENT, MACHINES, Message, Node, Return, Settings, Versioned, name};
+use judge::{Call, Judge, ReturnState};
+use process::{CLIENT, ClientCommand, MACHINES, Message, Node, Return, Settings, Versioned, name};
 
 /// This system's entry in the registry of systems.
 pub static INFO: SystemInfo = SystemInfo {
@@ -350,19 +350,19 @@ fn parse_request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, Co
     let node = names.node(next()?)?;
     let ask = if words.verb() == "get" {
         let key = next()?.into();
-        Ask::Get { from: node, key }
+        ClientCommand::Get { from: node, key }
     } else {
         let version = next()?.parse().map_err(|_| usage())?;
         let key = next()?.into();
         let value = next()?.into();
         let new = Versioned { version, value };
-        Ask::Put { to: node, key, new }
+        ClientCommand::Put { to: node, key, new }
     };
     Ok(OwnCommand::new(text, move |run: &mut Scene<Capstone>| {
         record_unresponsive_replica(run);
         run.ask(CLIENT, ask.clone())?;
         run.system.last_request = Some((node, run.now()));
-        if let (Ask::Put { key, .. }, Some(call)) = (&ask, &run.system.call)
+        if let (ClientCommand::Put { key, .. }, Some(call)) = (&ask, &run.system.call)
             && call.written.is_none()
             && !call.is_over
         {
@@ -418,7 +418,7 @@ fn begin_call(
         None => Action::Read { result: None },
     };
     run.system.call = None;
-    run.ask(CLIENT, Ask::Begin(key.into(), action))?;
+    run.ask(CLIENT, ClientCommand::Begin(key.into(), action))?;
     let call = Call {
         key: key.into(),
         written,
@@ -447,7 +447,7 @@ fn end_call(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError
         let (is_up, since) = run.system.up.current()[id.index()];
         is_up && since <= call.began && !client.down.contains(id) && !call.silent.contains(id)
     };
-    let over = Over {
+    let over = ReturnState {
         at: run.now(),
         up: MACHINES.into_iter().filter(was_available).collect(),
     };
@@ -492,7 +492,7 @@ fn end_call(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError
     if let Some(event) = event {
         log_event(run, &event);
     }
-    run.ask(CLIENT, Ask::End(answer, line))
+    run.ask(CLIENT, ClientCommand::End(answer, line))
 }
 
 #[cfg(test)]

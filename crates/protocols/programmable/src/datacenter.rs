@@ -35,7 +35,9 @@ use litemap::LiteMap;
 
 use attempt::{Attempt, Overflow, Shortfall, Tally, increment};
 pub use checkers::{CHECKERS, RULES};
-use process::{CONNECTIONS, Line, Message, Node, Order, Role, Route, Settings, Shard, USERS};
+use process::{
+    CONNECTIONS, Line, MachineCommand, Message, Node, Role, Route, Settings, Shard, USERS,
+};
 use program::Kind;
 use progress::{Event, Progress};
 use users::User;
@@ -144,9 +146,9 @@ impl DataCenter {
     }
 
     /// The command that gives a balancer these routes.
-    fn routing(&self, balancer: NodeId, routes: Vec<Route>) -> Order {
+    fn routing(&self, balancer: NodeId, routes: Vec<Route>) -> MachineCommand {
         let workers = self.machine(balancer).backends.iter();
-        Order::Route(
+        MachineCommand::Route(
             routes,
             workers.map(|id| self.machine(*id).shard()).collect(),
         )
@@ -688,7 +690,7 @@ fn attach(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError
     let [name, workers] = words.arguments("attach <balancer> <workers>")?;
     let balancer = balancer(run, name)?;
     let workers = nodes(run, workers)?;
-    run.ask(balancer, Order::Attach(workers.clone()))?;
+    run.ask(balancer, MachineCommand::Attach(workers.clone()))?;
     run.system.machines[balancer.index() - 1]
         .backends
         .extend(workers);
@@ -745,9 +747,9 @@ fn simulate(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandErr
     run.system.looked_up = None;
     crashes::end(run, None)?;
     for id in run.ids().skip(1) {
-        run.world.command(id, Order::Reset);
+        run.world.command(id, MachineCommand::Reset);
     }
-    run.ask(USERS, Order::Begin { entry, rate })
+    run.ask(USERS, MachineCommand::Begin { entry, rate })
 }
 
 #[cfg(test)]

@@ -7,11 +7,11 @@
 //! profile defines the details that its fingerprints and verdicts depend on, such as the order of
 //! random draws and what counts as a pass.
 
-pub mod accused;
 pub mod calls;
 pub mod client;
 pub mod faults;
 pub mod finding;
+pub mod highlights;
 pub mod history;
 pub mod judge;
 pub mod message;

@@ -130,7 +130,7 @@ impl System for Hosted {
         match line {
             Line::Text(text) => self.lines.record(world.now(), (node, text.clone())),
             Line::Crashing => self.crashing.push(node),
-            _ => self.observer.hear(node, line),
+            _ => self.observer.note_line(node, line),
         }
     }
 

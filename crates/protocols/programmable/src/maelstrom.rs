@@ -22,7 +22,7 @@ use faultline_runtime::{
 use faultline_sim::{Entry, Fault, Flight, Kind, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
-use crate::host::faults::{self, Trouble, cuts, partition_times};
+use crate::host::faults::{self, FaultPattern, cuts, partition_times};
 use crate::host::finding::{NO_TIME, OUT_OF_BUDGET, Verdict, watch};
 use crate::host::judge::Judge;
 use crate::host::message::Body;
@@ -30,7 +30,7 @@ use crate::host::process::{self, Line, Node};
 use crate::host::program::{BUILTINS, FUNCTIONS};
 use crate::host::settings::{Role, Settings};
 use crate::host::{narration, rate, results, workload};
-use crate::role_faults::{self, Found};
+use crate::role_faults::{self, Targets};
 use profile::{Availability, Params};
 
 /// This system's entry in the registry of systems.
@@ -195,7 +195,7 @@ fn isolate(words: &Words, names: Names) -> Result<OwnCommand<Maelstrom>, Command
 
 /// Resolves the role `owner`, as in `crash owner`, to the first node that has anything on its disk.
 /// In a program that assigns each key to one node, that is a key's owner.
-fn owner(run: &Scene<Maelstrom>) -> Found {
+fn owner(run: &Scene<Maelstrom>) -> Targets {
     let mut servers = run.config().servers();
     let owner = servers.find(|node| !run.disk(*node).entries.is_empty());
     let owner = owner.ok_or_else(|| CommandError("no node has anything on its disk".into()))?;
@@ -345,7 +345,7 @@ impl System for Maelstrom {
             ));
         }
         let [begins, _] = partition_times(run.config());
-        (run.config().trouble == Trouble::Partition && entry.time == begins)
+        (run.config().trouble == FaultPattern::Partition && entry.time == begins)
             .then(|| "A partition divides the nodes.".into())
     }
 

@@ -46,7 +46,7 @@ pub use crate::host::{message, program};
 use activity::Activity;
 use knowledge::Knowledge;
 use message::{Body, plain};
-use profile::{Offered, Params};
+use profile::{OfferedWorkload, Params};
 use program::{BUILTINS, FUNCTIONS};
 use replicas::Replicas;
 use wording::Wording;
@@ -101,7 +101,7 @@ impl OwnNodes {
     ) -> (Self, World<Node<Self>>) {
         let mut settings = Settings::read(values);
         let mut network = Network::around(settings.latency);
-        if values.read::<Offered>("workload") != Offered::None {
+        if values.read::<OfferedWorkload>("workload") != OfferedWorkload::None {
             settings.add_clients(1..=settings.nodes);
         }
         if values.read("services") {

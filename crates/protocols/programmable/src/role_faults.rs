@@ -8,7 +8,7 @@ use faultline_runtime::commands::{Names, Words, read_fault};
 use faultline_runtime::{CommandError, OwnCommand, ReadCommand, Scene, System};
 use faultline_sim::{Fault, NodeId};
 
-pub type Found = Result<Vec<NodeId>, CommandError>;
+pub type Targets = Result<Vec<NodeId>, CommandError>;
 
 /// The word in a command that may be a role.
 pub fn role<'a>(words: &'a Words) -> &'a str {
@@ -19,7 +19,7 @@ pub fn role<'a>(words: &'a Words) -> &'a str {
 pub fn read<S: System>(
     words: &Words,
     names: Names,
-    find: impl Fn(&Scene<S>) -> Found + 'static,
+    find: impl Fn(&Scene<S>) -> Targets + 'static,
 ) -> ReadCommand<S> {
     // A message's id, such as `A.c1`, can look like a role.
     if matches!(read_fault(words, names), Some(Ok(_))) {

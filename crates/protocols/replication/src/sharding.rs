@@ -61,7 +61,7 @@ use hasher::Hasher;
 use hashing::Strategy;
 use moves::{holders, stores};
 use placement::{EQUAL_WEIGHTS, Edit, Keyspace, Placement, STORES_MAX, StoreId, WEIGHT_MAX};
-use process::{CLIENT, Command, Message, Node, Planned, Settings};
+use process::{CLIENT, Command, Message, Node, PlannedChange, Settings};
 use theory::{Share, expected_moves};
 
 pub use moves::Sharding;
@@ -219,7 +219,7 @@ fn build(values: &Values, seed: u64, program: Option<Rc<dyn Program>>) -> (Shard
     let settings = Settings::read(values);
     let hasher = Hasher::new(settings.hash, program);
     let nodes = settings.nodes + 1;
-    let awaits_change = settings.change != Planned::None;
+    let awaits_change = settings.change != PlannedChange::None;
     let keys = Keyspace::new(settings, hasher);
     let system = Sharding::new(keys.initial(), awaits_change);
     let network = Network::around(Span::from_millis(10));
@@ -338,9 +338,9 @@ impl System for Sharding {
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let settings = Settings::read(values);
         let (node, edit) = match settings.change {
-            Planned::Add => (StoreId(settings.nodes as u8), Edit::Join),
-            Planned::Remove => (StoreId(settings.nodes as u8 - 1), Edit::Leave),
-            Planned::None => return Vec::new(),
+            PlannedChange::Add => (StoreId(settings.nodes as u8), Edit::Join),
+            PlannedChange::Remove => (StoreId(settings.nodes as u8 - 1), Edit::Leave),
+            PlannedChange::None => return Vec::new(),
         };
         let planned = OwnCommand::new(edit.command(node), move |run: &mut Scene<Self>| {
             let result = change(run, node, edit);

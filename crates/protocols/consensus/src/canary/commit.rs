@@ -6,7 +6,7 @@
 
 use faultline_sim::{NodeId, Outbox};
 
-use super::log::{Routing, Status, Why};
+use super::log::{ProposalReason, Routing, Status};
 use super::process::{COORDINATOR, Health, Message, Node, Timer, Vote, host_name};
 
 /// The new model's share of traffic at each stage, in percent.
@@ -28,13 +28,13 @@ impl Node {
         let stage_count = if out.config().to_all { 4 } else { 3 };
         let reached = self.routing.percent.max(self.tried_percent);
         let next = STEPS[..stage_count].iter().find(|step| **step > reached);
-        if let Some(percent) = next.filter(|_| out.config().steps && why == Why::Step) {
+        if let Some(percent) = next.filter(|_| out.config().steps && why == ProposalReason::Step) {
             if self.routing.percent > 0 && !self.is_tested() {
                 out.set_timer(Timer::Step, out.config().pause);
                 return out.log("Waiting for a request to reach the canary...");
             }
             self.tried_percent = *percent;
-            self.propose(*percent, Why::Step, out);
+            self.propose(*percent, ProposalReason::Step, out);
         }
     }
 
@@ -49,14 +49,14 @@ impl Node {
     /// stages, but may not go to 100% before the new model has served any request.
     fn is_premature(&self, state: Routing) -> bool {
         match state.why {
-            Why::Step => state.percent > STEPS[0] && !self.is_tested(),
-            Why::Asked => state.percent == 100 && self.tested_version == 0,
-            Why::RollBack => false,
+            ProposalReason::Step => state.percent > STEPS[0] && !self.is_tested(),
+            ProposalReason::Asked => state.percent == 100 && self.tested_version == 0,
+            ProposalReason::RollBack => false,
         }
     }
 
     /// Phase 1: A sends `Prepare` to the other nodes, unless it is already collecting votes.
-    pub fn propose(&mut self, percent: u32, why: Why, out: &mut Out) {
+    pub fn propose(&mut self, percent: u32, why: ProposalReason, out: &mut Out) {
         let disk = out.disk();
         if disk.in_doubt().is_some() {
             return;
@@ -69,12 +69,12 @@ impl Node {
             why,
         };
         out.log(match why {
-            Why::Step if percent == STEPS[0] => {
+            ProposalReason::Step if percent == STEPS[0] => {
                 format!("Initiating first rollout ({percent}% canary)...")
             }
-            Why::Step => format!("Extending to {percent}% canary..."),
-            Why::Asked => format!("Rolling out to {percent}% canary..."),
-            Why::RollBack => format!("Rolling back to {percent}% canary..."),
+            ProposalReason::Step => format!("Extending to {percent}% canary..."),
+            ProposalReason::Asked => format!("Rolling out to {percent}% canary..."),
+            ProposalReason::RollBack => format!("Rolling back to {percent}% canary..."),
         });
         self.agreed.clear();
         self.veto = None;
@@ -141,7 +141,7 @@ impl Node {
         });
         out.count(
             match (commit, state.why) {
-                (true, Why::RollBack) => "rollbacks",
+                (true, ProposalReason::RollBack) => "rollbacks",
                 (true, _) => "commits",
                 (false, _) => "aborts",
             },
@@ -167,7 +167,7 @@ impl Node {
             .committed()
             .find(|state| state.percent < current_percent);
         let percent = before.map_or(0, |state| state.percent);
-        self.propose(percent, Why::RollBack, out);
+        self.propose(percent, ProposalReason::RollBack, out);
     }
 }
 

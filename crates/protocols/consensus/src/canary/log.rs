@@ -11,12 +11,12 @@ pub struct Routing {
     pub percent: u32,
     /// The transaction that proposed it. Later transactions have higher numbers.
     pub transaction: u32,
-    pub why: Why,
+    pub why: ProposalReason,
 }
 
 /// Why a traffic split was proposed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Why {
+pub enum ProposalReason {
     /// The next stage of the automatic rollout.
     #[default]
     Step,
@@ -31,7 +31,7 @@ const INITIAL: Routing = Routing {
     version: 1,
     percent: 0,
     transaction: 0,
-    why: Why::Step,
+    why: ProposalReason::Step,
 };
 
 impl Routing {

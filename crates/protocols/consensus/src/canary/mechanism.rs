@@ -12,8 +12,8 @@ use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen, Side};
 use faultline_view::{Tone, Topology};
 
 use super::ballot;
-use super::log::{Routing, Status, Why};
-use super::process::{COORDINATOR, Recent};
+use super::log::{ProposalReason, Routing, Status};
+use super::process::{COORDINATOR, RecentRequests};
 use super::{Canary, Phase, blocked};
 pub(super) use cluster::{cluster, interest};
 
@@ -31,7 +31,7 @@ struct Member {
     live: u32,
     /// The share that it has prepared to switch to.
     staged: Option<u32>,
-    recent: Recent,
+    recent: RecentRequests,
     /// The latest status of each proposal, the oldest first.
     log: Vec<(Routing, Status)>,
     /// Its vote, as the coordinator knows it.
@@ -130,8 +130,8 @@ fn progress_headline(
     };
     let veto = members.iter().find(|member| member.vote == Some(false));
     let change = match why {
-        Why::RollBack => format!("the rollback to {percent}%"),
-        Why::Step | Why::Asked => format!("the rollout to {percent}%"),
+        ProposalReason::RollBack => format!("the rollback to {percent}%"),
+        ProposalReason::Step | ProposalReason::Asked => format!("the rollout to {percent}%"),
     };
     let (reason, decision) = match (status, veto) {
         (Status::Prepared, _) => {

@@ -6,7 +6,7 @@ use faultline_runtime::panels::newest;
 use faultline_runtime::{Latest, Scene};
 use faultline_sim::{NodeId, World};
 
-use super::log::{Routing, Status, Why};
+use super::log::{ProposalReason, Routing, Status};
 use super::process::{COORDINATOR, NODES, Node};
 use super::{Canary, blocked};
 use crate::past::Events;
@@ -63,7 +63,9 @@ fn describe_coordinator_entry(
     status: Status,
 ) -> String {
     match status {
-        Status::Prepared if why == Why::RollBack => format!("proposes a rollback to {percent}%"),
+        Status::Prepared if why == ProposalReason::RollBack => {
+            format!("proposes a rollback to {percent}%")
+        }
         Status::Prepared => format!("proposes sending {percent}% of traffic to v2"),
         Status::Committed => format!("has every vote, and commits {percent}%"),
         Status::Aborted if node.veto.is_some() => format!("aborts {percent}% after a No vote"),

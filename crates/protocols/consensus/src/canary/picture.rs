@@ -8,7 +8,7 @@ use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::picture::*;
 use faultline_view::{Tone, View};
 
-use super::log::Why;
+use super::log::ProposalReason;
 use super::mechanism::{self, NEW_MODEL_TONE, PROTOCOL_TONE};
 use super::{COORDINATOR, Canary, Phase, blocked, newest};
 use crate::past::lane;
@@ -57,11 +57,13 @@ fn headline(run: &Scene<Canary>) -> Block {
             let routing = newest(run);
             let share = figure(format!("{}%", routing.percent));
             match routing.why {
-                Why::RollBack => share
+                ProposalReason::RollBack => share
                     .and("of traffic goes to the new\nmodel, v2: ")
                     .and("rolled back")
                     .strong(),
-                Why::Step | Why::Asked => share.and("of traffic goes to\nthe new model, v2"),
+                ProposalReason::Step | ProposalReason::Asked => {
+                    share.and("of traffic goes to\nthe new model, v2")
+                }
             }
         }
     }

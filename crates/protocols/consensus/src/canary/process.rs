@@ -9,7 +9,7 @@ use faultline_sim::{NodeId, Outbox, Process, Span, TimerId};
 use faultline_view::Label;
 
 use super::console;
-use super::log::{Disk, Routing, Why};
+use super::log::{Disk, ProposalReason, Routing};
 
 /// Node A, which proposes and decides. The others are participants.
 pub const COORDINATOR: NodeId = NodeId(0);
@@ -200,13 +200,13 @@ pub enum NodeCommand {
 
 /// Which model served each of the latest requests.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Recent {
+pub struct RecentRequests {
     /// One bit for each request, set for the new model; the lowest is the latest.
     bits: u64,
     count: u32,
 }
 
-impl Recent {
+impl RecentRequests {
     fn record(&mut self, is_new: bool) {
         self.bits = self.bits << 1 | u64::from(is_new);
         self.count = (self.count + 1).min(u64::BITS);
@@ -227,7 +227,7 @@ pub struct Node {
     pub served: [u32; 2],
     /// Whether the last prediction came from the new model.
     pub last_was_new: bool,
-    pub recent: Recent,
+    pub recent: RecentRequests,
     /// Its health on the old model alone.
     baseline: Health,
     /// Its health with the traffic that it sends to the new model.
@@ -360,7 +360,7 @@ impl Process for Node {
             routing: Disk::default().last_committed(),
             served: [0; 2],
             last_was_new: false,
-            recent: Recent::default(),
+            recent: RecentRequests::default(),
             health: health(settings.p95_ms, settings.error_rate_percent),
             baseline: health(settings.p95_ms, settings.error_rate_percent),
             tested_version: 0,
@@ -430,7 +430,7 @@ impl Process for Node {
     fn on_command(&mut self, command: NodeCommand, out: &mut Outbox<'_, Self>) {
         let settings = out.config();
         match command {
-            NodeCommand::RollOut { percent } => self.propose(percent, Why::Asked, out),
+            NodeCommand::RollOut { percent } => self.propose(percent, ProposalReason::Asked, out),
             NodeCommand::Degrade => {
                 self.is_degraded = true;
                 let p95 = settings.p95_max_ms;

@@ -3,11 +3,11 @@
 use faultline_runtime::Latest;
 use faultline_sim::{Time, World};
 
-use crate::raft::chat::Request;
 use crate::raft::client::KEYS;
 use crate::raft::log::Update;
 use crate::raft::most_applied;
 use crate::raft::process::Node;
+use crate::raft::state_machine::Request;
 
 /// The committed writes.
 #[derive(Clone, Debug, Default)]
@@ -42,7 +42,7 @@ impl Commits {
         }
         // Read the values from the state machine rather than the log, because it skips duplicate
         // entries and includes those that a snapshot has replaced.
-        for (key, value) in server.chat.values.iter() {
+        for (key, value) in server.state_machine.values.iter() {
             self.record(world.now(), key, value);
         }
         self.seen = server.last_applied;

@@ -10,13 +10,13 @@ use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 use super::Kv;
 use super::freshness::number;
 use super::picture::colour;
-use crate::raft::chat::Request;
 use crate::raft::client::{Client, KEYS};
 use crate::raft::log::Update;
 use crate::raft::mechanism::{is_linked, messages, role_node, show_election_timers};
-use crate::raft::process::{Answer, Ask, Message, Node, Reads};
+use crate::raft::process::{Answer, ClientRequest, Message, Node, Reads};
 use crate::raft::rpc::AppendEntries;
 use crate::raft::server::Server;
+use crate::raft::state_machine::Request;
 
 /// The key whose value the replicas show.
 const KEY: &str = KEYS[0];
@@ -76,16 +76,16 @@ pub(super) fn interest(run: &Scene<Kv>, flight: &Flight<'_, Message>) -> Interes
 }
 
 /// The key of an operation, and the value if it is a write.
-fn operands(ask: &Ask) -> (&str, Option<u32>) {
+fn operands(ask: &ClientRequest) -> (&str, Option<u32>) {
     match ask {
-        Ask::Write(Request::Put { key, value }) => (key, Some(number(value))),
-        Ask::Get(key) | Ask::Write(Request::Get { key }) => (key, None),
-        Ask::Read | Ask::Write(_) => (KEY, None),
+        ClientRequest::Write(Request::Put { key, value }) => (key, Some(number(value))),
+        ClientRequest::Get(key) | ClientRequest::Write(Request::Get { key }) => (key, None),
+        ClientRequest::Read | ClientRequest::Write(_) => (KEY, None),
     }
 }
 
 fn replica_node(run: &Scene<Kv>, id: NodeId, server: &Server) -> TopologyNode {
-    let value = number(&server.chat.value(KEY));
+    let value = number(&server.state_machine.value(KEY));
     let is_stale = value != run.system.commits.latest(KEY);
     TopologyNode {
         state: format!("{KEY} = {value}").into(),

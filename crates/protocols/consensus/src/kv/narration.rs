@@ -6,8 +6,8 @@ use faultline_runtime::panels::newest;
 use faultline_sim::{NodeId, Time};
 
 use super::Kv;
+use super::checker::value;
 use super::freshness::number;
-use super::judge::value;
 use crate::past::Events;
 
 pub(super) fn latest_events(run: &Scene<Kv>, count: usize) -> Events {

@@ -9,8 +9,8 @@ use faultline_view::picture::*;
 use faultline_view::{Tone, View};
 
 use super::Kv;
+use super::checker::{Violation, value};
 use super::freshness::number;
-use super::judge::{Violation, value};
 use crate::raft::leader;
 use crate::raft::picture::who_leads;
 

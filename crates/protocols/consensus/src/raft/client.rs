@@ -7,8 +7,8 @@ use faultline_runtime::traffic::live::NEVER;
 use faultline_sim::{NodeId, OperationId, Outbox, Span, Time, TimerId};
 use faultline_view::Label;
 
-use super::chat::{Request, hash};
-use super::process::{Answer, Ask, Message, Node, Reads, Settings, Timer};
+use super::process::{Answer, ClientRequest, Message, Node, Reads, Settings, Timer};
+use super::state_machine::{Request, hash};
 
 /// The linearizability checker sees the chat's public messages as the value of one key, which has
 /// this name.
@@ -43,7 +43,7 @@ pub struct Client {
     next_request: Option<TimerId>,
     pub open: Option<Open>,
     /// The queue of requests, each with whether a user made it.
-    waiting: VecDeque<(Ask, bool)>,
+    waiting: VecDeque<(ClientRequest, bool)>,
     /// The node that it believes to be the leader.
     pub leader: NodeId,
     pub test: Test,
@@ -61,7 +61,7 @@ pub struct Client {
 /// A request that was answered or given up.
 #[derive(Clone, Debug)]
 pub struct Finished {
-    pub ask: Ask,
+    pub ask: ClientRequest,
     pub since: Time,
     pub until: Time,
     /// The response; `None` if the client gave up.
@@ -103,7 +103,7 @@ impl Default for Client {
 #[derive(Clone, Debug)]
 pub struct Open {
     pub number: u32,
-    pub ask: Ask,
+    pub ask: ClientRequest,
     pub since: Time,
     operation: Operation,
     timer: TimerId,
@@ -157,8 +157,8 @@ impl Client {
         }
         self.texts += u32::from(!self.reads_next);
         let ask = match (out.config().users.keys, self.reads_next) {
-            (0, true) => Ask::Read,
-            (0, false) => Ask::Write(Request::Say {
+            (0, true) => ClientRequest::Read,
+            (0, false) => ClientRequest::Write(Request::Say {
                 text: format!("text {}", self.texts).into(),
             }),
             (keys, _) => self.key_request(keys, out),
@@ -168,7 +168,7 @@ impl Client {
     }
 
     /// A write or read of a random key. No two writes have the same value.
-    fn key_request(&self, keys: u32, out: &mut Out) -> Ask {
+    fn key_request(&self, keys: u32, out: &mut Out) -> ClientRequest {
         let key: Label = KEYS[out.random().index(keys as usize)].into();
         let settings = out.config();
         if !self.reads_next {
@@ -176,15 +176,15 @@ impl Client {
             let position = settings.client(out.me()).unwrap_or(0);
             let value = write_number * settings.users.clients + position + 1;
             let value = value.to_string().into();
-            return Ask::Write(Request::Put { key, value });
+            return ClientRequest::Write(Request::Put { key, value });
         }
         match settings.users.reads {
-            Reads::Log => Ask::Write(Request::Get { key }),
-            Reads::Leader | Reads::Follower => Ask::Get(key),
+            Reads::Log => ClientRequest::Write(Request::Get { key }),
+            Reads::Leader | Reads::Follower => ClientRequest::Get(key),
         }
     }
 
-    pub fn ask(&mut self, ask: Ask, is_from_user: bool, out: &mut Out) {
+    pub fn ask(&mut self, ask: ClientRequest, is_from_user: bool, out: &mut Out) {
         if self.waiting.len() < WAITING_MAX {
             self.waiting.push_back((ask, is_from_user));
         } else {
@@ -218,7 +218,7 @@ impl Client {
             _ => None,
         };
         let is_test = test_request.is_some();
-        let test_request = test_request.map(|request| (Ask::Write(request), false));
+        let test_request = test_request.map(|request| (ClientRequest::Write(request), false));
         let Some((ask, is_from_user)) = test_request.or_else(|| self.waiting.pop_front()) else {
             return;
         };
@@ -243,7 +243,7 @@ impl Client {
             let number = open.number;
             let ask = open.ask.clone();
             let to = match (&ask, out.config().users.reads) {
-                (Ask::Get(_), Reads::Follower) => out.config().nearest(out.me()),
+                (ClientRequest::Get(_), Reads::Follower) => out.config().nearest(out.me()),
                 _ => self.leader,
             };
             out.send(to, Message::Request { number, ask });
@@ -299,7 +299,7 @@ impl Client {
         out.count("answered", 1);
         let latency_ms = out.now().since(open.since).as_millis_f64();
         out.sample("answer_ms", latency_ms);
-        if let Ask::Get(_) | Ask::Write(Request::Get { .. }) = open.ask {
+        if let ClientRequest::Get(_) | ClientRequest::Write(Request::Get { .. }) = open.ask {
             out.sample("read_ms", latency_ms);
         }
         if open.is_from_user || open.is_test {
@@ -309,7 +309,10 @@ impl Client {
             && let Test::Runs(steps, _) = &mut self.test
         {
             // It does not matter if the account already exists.
-            let is_account = matches!(open.ask, Ask::Write(Request::CreateAccount { .. }));
+            let is_account = matches!(
+                open.ask,
+                ClientRequest::Write(Request::CreateAccount { .. })
+            );
             let has_succeeded = is_account || matches!(answer, Answer::Done(Ok(_)));
             if !has_succeeded && std::mem::take(&mut self.has_accounts) {
                 *steps = test_steps(false, self.passed + 1);
@@ -355,7 +358,7 @@ impl Client {
     }
 
     pub fn size_bytes(&self) -> usize {
-        self.waiting.len() * size_of::<(Ask, bool)>()
+        self.waiting.len() * size_of::<(ClientRequest, bool)>()
     }
 }
 
@@ -392,21 +395,21 @@ fn test_steps(has_accounts: bool, number: u32) -> VecDeque<Request> {
 pub struct Operation(Option<(OperationId, Action)>);
 
 impl Operation {
-    pub fn begin(ask: &Ask, out: &mut Out) -> Self {
+    pub fn begin(ask: &ClientRequest, out: &mut Out) -> Self {
         let (key, action) = match ask {
-            Ask::Read => (KEY, Action::Read { result: None }),
-            Ask::Write(Request::Say { text }) => {
+            ClientRequest::Read => (KEY, Action::Read { result: None }),
+            ClientRequest::Write(Request::Say { text }) => {
                 let text = format!("{text}\n");
                 (KEY, Action::Append { text })
             }
-            Ask::Get(key) | Ask::Write(Request::Get { key }) => {
+            ClientRequest::Get(key) | ClientRequest::Write(Request::Get { key }) => {
                 (&**key, Action::Read { result: None })
             }
-            Ask::Write(Request::Put { key, value }) => {
+            ClientRequest::Write(Request::Put { key, value }) => {
                 let value = Some(value.to_string());
                 (&**key, Action::Write { value })
             }
-            Ask::Write(_) => return Self(None),
+            ClientRequest::Write(_) => return Self(None),
         };
         Self(Some((out.begin_operation(key, action.clone()), action)))
     }

@@ -7,10 +7,10 @@ use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scen
 use faultline_sim::NodeId;
 use faultline_view::Label;
 
-use super::chat::{Request, hash};
 use super::console::{fail_node, show_status};
-use super::process::{Answer, Ask, CLIENT, Node, NodeCommand, Rule};
+use super::process::{Answer, CLIENT, ClientRequest, Node, NodeCommand, Rule};
 use super::server::Role;
+use super::state_machine::{Request, hash};
 use super::target::{LEADER, current_leader};
 use super::{Raft, leader, rate};
 
@@ -139,12 +139,20 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
     Some(match verb {
         "write" => text("write <text>", words.rest()).map(|text| {
             let command_text = format!("write {text}");
-            ask(CLIENT, Ask::Write(Request::Say { text }), command_text)
+            ask(
+                CLIENT,
+                ClientRequest::Write(Request::Say { text }),
+                command_text,
+            )
         }),
-        "read" if words.rest().is_empty() => Ok(ask(CLIENT, Ask::Read, "read".into())),
+        "read" if words.rest().is_empty() => Ok(ask(CLIENT, ClientRequest::Read, "read".into())),
         "read" => words.arguments("read <node>").and_then(|[name]| {
             let node = names.node(name)?;
-            Ok(ask(node, Ask::Read, format!("read {}", names.of(node))))
+            Ok(ask(
+                node,
+                ClientRequest::Read,
+                format!("read {}", names.of(node)),
+            ))
         }),
         "rate" | "every" => {
             live::read_pace::<Raft>(words, "write_every", RATE_MAX, |run, interval| {
@@ -203,7 +211,7 @@ fn node_command(to: NodeId, command: NodeCommand, text: String) -> RaftCommand {
     })
 }
 
-fn ask(at: NodeId, ask: Ask, text: String) -> RaftCommand {
+fn ask(at: NodeId, ask: ClientRequest, text: String) -> RaftCommand {
     node_command(at, NodeCommand::Ask { ask }, text)
 }
 
@@ -265,7 +273,7 @@ fn say(words: &Words, names: Names) -> Result<RaftCommand, CommandError> {
                 let leader = leader(run).map(|(leader, _)| leader);
                 return Err(CommandError(Answer::NotLeader(leader).to_string()));
             }
-            let ask = Ask::Write(Request::Say { text: text.clone() });
+            let ask = ClientRequest::Write(Request::Say { text: text.clone() });
             run.ask(node, NodeCommand::Ask { ask })?;
             let now = run.now();
             run.system.local_writes.begin(now, node, text.clone());
@@ -369,7 +377,7 @@ fn chat_request(words: &Words) -> ReadCommand<Raft> {
         _ => return None,
     };
     let text = format!("{verb} {rest}").trim().to_owned();
-    Some(request.map(|request| ask(CLIENT, Ask::Write(request), text)))
+    Some(request.map(|request| ask(CLIENT, ClientRequest::Write(request), text)))
 }
 
 fn delete(words: &Words) -> Result<Request, CommandError> {

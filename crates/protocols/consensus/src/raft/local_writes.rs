@@ -7,9 +7,9 @@
 use faultline_sim::{NodeId, Time, World};
 use faultline_view::Label;
 
-use super::chat::Request;
 use super::log::{Entry, EntryId, Update};
 use super::process::Node;
+use super::state_machine::Request;
 use super::{most_applied, servers};
 
 /// The writes that users have made directly at a node, the oldest first.
@@ -139,7 +139,7 @@ impl LocalWrite {
                 is_ruled_out |= last.is_some_and(|last| last.term > id.term);
             } else if holds(node)
                 || log.entry(id.index).is_none()
-                    && server.chat.response(self.node, number).is_some()
+                    && server.state_machine.response(self.node, number).is_some()
             {
                 return WriteOutcome::Committed;
             } else {
@@ -151,7 +151,8 @@ impl LocalWrite {
         }
         WriteOutcome::Overwritten {
             at: world.now(),
-            after_texts: most_applied(world).map_or(0, |(_, server)| server.chat.texts.len()),
+            after_texts: most_applied(world)
+                .map_or(0, |(_, server)| server.state_machine.texts.len()),
         }
     }
 }

@@ -4,8 +4,8 @@ use std::fmt::{self, Display};
 
 use faultline_sim::NodeId;
 
-use super::chat::{Chat, Request};
 use super::members::Members;
+use super::state_machine::{Request, StateMachine};
 
 /// Identifies a log entry. Ids compare by term and then by index, so comparing the last entries of
 /// two logs shows which log is more up to date (section 5.4.1).
@@ -77,7 +77,7 @@ pub struct Snapshot {
     /// The last entry that it includes.
     pub last: EntryId,
     pub members: Members,
-    pub chat: Chat,
+    pub state_machine: StateMachine,
 }
 
 impl Display for Snapshot {

@@ -6,12 +6,12 @@ use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Status, World};
 use faultline_view::{Label, Tone};
 
-use super::chat::Request;
 use super::client::automatic_number;
 use super::log::{Entry, Update};
 use super::nodes;
 use super::process::Node;
 use super::server::Role;
+use super::state_machine::Request;
 
 /// No view shows more entries of a log than this.
 pub const MAX_ENTRIES_SHOWN: u32 = 8;

@@ -6,11 +6,11 @@ use faultline_runtime::{Scene, System};
 use faultline_sim::{Entry, Kind};
 
 use super::Raft;
-use super::chat::Request;
 use super::client::{TEST_FAILED, TEST_PASSED};
 use super::local_writes::WriteOutcome;
 use super::log::Update;
 use super::process::Node;
+use super::state_machine::Request;
 use crate::past::{Events, first_field};
 
 /// A user's text is cut to this many characters.

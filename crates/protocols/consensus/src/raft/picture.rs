@@ -8,12 +8,12 @@ use faultline_view::chart::{Axis, Chart};
 use faultline_view::picture::*;
 use faultline_view::{Label, Panel, Tone, View};
 
-use super::chat::Request;
 use super::client::{IDLE, Test};
 use super::log::{EntryId, Log, Update};
 use super::members::Members;
 use super::process::{CLIENT, Node, Rule};
 use super::server::{Role, Server};
+use super::state_machine::Request;
 use super::{Raft, leader, leaders, mechanism, nodes, servers};
 
 mod table;

@@ -8,12 +8,12 @@ use faultline_runtime::{Preset, SharedVec, Value};
 use faultline_sim::{NodeId, Outbox, Process, Span};
 use faultline_view::Label;
 
-use super::chat::{Request, Response};
 use super::client::Client;
 use super::log::Log;
 use super::members::DiskId;
 use super::rpc::{AppendEntries, AppendReply, InstallSnapshot, RequestVote, Vote};
 use super::server::{Election, FIRST_LEADER, Server};
+use super::state_machine::{Request, Response};
 
 /// The first client's id. Servers are numbered from 1.
 pub const CLIENT: NodeId = NodeId(0);
@@ -202,7 +202,7 @@ pub enum Message {
     /// A client's request. A retry has the same number.
     Request {
         number: u32,
-        ask: Ask,
+        ask: ClientRequest,
     },
     /// The response to the request with this number.
     Reply {
@@ -213,7 +213,7 @@ pub enum Message {
 
 /// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ask {
+pub enum ClientRequest {
     /// A request that goes through the log.
     Write(Request),
     /// Reads all public messages.
@@ -222,7 +222,7 @@ pub enum Ask {
     Get(Label),
 }
 
-impl Display for Ask {
+impl Display for ClientRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Write(request) => write!(f, "{request}"),
@@ -299,7 +299,7 @@ pub enum NodeCommand {
     },
     /// To a server or the client: make this request for a local user.
     Ask {
-        ask: Ask,
+        ask: ClientRequest,
     },
     /// To the client: run the chat test.
     Test,
@@ -413,6 +413,6 @@ impl Process for Node {
 
     fn disk_size_bytes(disk: &Disk) -> usize {
         let log = &disk.log;
-        size_of::<Disk>() + size_of_val(&*log.entries) + log.snapshot.chat.size_bytes()
+        size_of::<Disk>() + size_of_val(&*log.entries) + log.snapshot.state_machine.size_bytes()
     }
 }

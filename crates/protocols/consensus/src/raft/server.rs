@@ -55,12 +55,12 @@ mod transfer;
 
 use faultline_sim::{NodeId, Outbox, Time, TimerId};
 
-use super::chat::Chat;
 use super::client::Operation;
 use super::log::{Entries, Entry, EntryId, Log, Update};
 use super::members::DiskId;
 use super::process::{Message, Node, Rule};
 use super::rpc::{AppendEntries, AppendReply, RequestVote, Vote};
+use super::state_machine::StateMachine;
 use clients::PendingRead;
 use membership::is_voter;
 pub use timers::FIRST_LEADER;
@@ -79,7 +79,7 @@ pub struct Server {
     /// The highest index applied to the state machine.
     pub last_applied: u32,
     /// The state machine.
-    pub chat: Chat,
+    pub state_machine: StateMachine,
     election_timer: Option<TimerId>,
     heartbeat_timer: Option<TimerId>,
     /// The unanswered requests of users at this server, by request number.
@@ -196,7 +196,7 @@ impl Server {
                 request,
             } = &entry.update
             {
-                self.chat.apply(*client, *number, request);
+                self.state_machine.apply(*client, *number, request);
             }
             self.last_applied += 1;
         }

@@ -4,7 +4,7 @@ use faultline_runtime::{Curve, States};
 use faultline_sim::{NodeId, World};
 
 use super::bank::Account;
-use super::process::{Node, Settings, Without};
+use super::process::{Node, OmittedRule, Settings};
 use super::{coins, shard, totals};
 
 /// The most accounts that are followed in detail. With more, a chart line for each balance and a
@@ -66,7 +66,7 @@ fn lock(world: &World<Node>, account: Account) -> Lock {
     let settings = world.config();
     let mut prepared = shard(world, account.shard(settings.shards)).prepared();
     let holder = prepared.find(|open| open.accounts.contains(&account));
-    match holder.filter(|_| settings.without != Without::Locks) {
+    match holder.filter(|_| settings.without != OmittedRule::Locks) {
         None => Lock::Free,
         Some(open) if world.is_up(open.id.by) => Lock::Held(open.id.by),
         Some(_) => Lock::Blocked,

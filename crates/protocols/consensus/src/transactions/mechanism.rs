@@ -208,7 +208,7 @@ fn wordings(request: &Request) -> Wordings {
 
 fn shard_view(run: &Scene<Transactions>, number: u32) -> ShardView {
     let shard = shard(run, number);
-    let has_locks = run.config().without != super::Without::Locks;
+    let has_locks = run.config().without != super::OmittedRule::Locks;
     let accounts = shard.held.iter().map(|(account, balance)| {
         let find_coordinator = |is_prepared: bool| {
             let mut all = shard

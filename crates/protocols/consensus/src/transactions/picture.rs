@@ -10,7 +10,7 @@ use faultline_view::{Label, Tone, View};
 
 use super::group::Role;
 use super::ledger::{Lock, is_small};
-use super::process::{Node, Without, coordinator_name};
+use super::process::{Node, OmittedRule, coordinator_name};
 use super::{Transactions, blocked, coordinators, mechanism, totals};
 use crate::past::lane;
 
@@ -34,7 +34,7 @@ pub(super) fn view(run: &Scene<Transactions>) -> View {
 }
 
 fn legend(run: &Scene<Transactions>) -> Block {
-    if run.config().without == Without::Locks {
+    if run.config().without == OmittedRule::Locks {
         return text("Rows are accounts. Nothing locks them, so transactions can overlap.");
     }
     let names = listed(coordinators(run).map(|id| run.name(id)), "or");

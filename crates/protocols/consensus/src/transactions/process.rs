@@ -34,8 +34,8 @@ pub struct Settings {
     #[param("Restart after", default = "5s", range = "100ms"..="60s")]
     pub back_after: Span,
     /// Switches off one rule of the protocol, so that you can see what breaks.
-    #[param("Rule left out", default = Without::Nothing)]
-    pub without: Without,
+    #[param("Rule left out", default = OmittedRule::Nothing)]
+    pub without: OmittedRule,
     /// The mean time between transactions at each coordinator.
     #[param("Transaction interval", default = "1s", range = "50ms"..="60s")]
     pub every: Span,
@@ -71,7 +71,7 @@ pub enum Crash {
 
 /// A rule of the protocol that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Without {
+pub enum OmittedRule {
     #[choice("None: all rules hold")]
     Nothing,
     /// Accounts that a transaction touches are locked until it ends.

@@ -5,7 +5,7 @@ use std::fmt::{self, Display};
 use faultline_sim::{NodeId, Time};
 
 use super::bank::{Account, Balance, Balances, INITIAL_BALANCE};
-use super::process::{Id, Prepare, Settings, Without};
+use super::process::{Id, OmittedRule, Prepare, Settings};
 
 /// A shard's reply to `Prepare`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,7 +68,7 @@ impl Shard {
     /// A transaction waits only for younger ones, and is refused if it conflicts with an older one
     /// (wait-die: Rosenkrantz, Stearns and Lewis, "System level concurrency control for distributed
     /// database systems", 1978). So waits can never form a cycle.
-    pub fn prepare(&mut self, request: &Prepare, without: Without) -> Option<Vote> {
+    pub fn prepare(&mut self, request: &Prepare, without: OmittedRule) -> Option<Vote> {
         let id = request.id;
         if let Some(open) = self.open.iter().find(|open| open.id == id) {
             // A duplicate request gets the same vote.
@@ -88,9 +88,9 @@ impl Shard {
             .iter()
             .filter(|other| other.conflicts_with(&open))
             .peekable();
-        let is_free = conflicts.peek().is_none() || without == Without::Locks;
+        let is_free = conflicts.peek().is_none() || without == OmittedRule::Locks;
         if !is_free
-            && without != Without::WaitDie
+            && without != OmittedRule::WaitDie
             && conflicts.any(|other| other.timestamp() < open.timestamp())
         {
             return Some(Vote::No);

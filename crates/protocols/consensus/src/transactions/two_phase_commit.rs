@@ -43,7 +43,7 @@ use faultline_sim::{NodeId, Outbox};
 use super::bank::{Accounts, Balances};
 use super::coordinator::{Attempt, Coordinator};
 use super::group::{Replica, Role};
-use super::process::{AbortReason, Id, Line, Message, Node, Prepare, Timer, Without};
+use super::process::{AbortReason, Id, Line, Message, Node, OmittedRule, Prepare, Timer};
 use super::shard::Vote;
 
 /// How many times the coordinator sends `Prepare` before it aborts.
@@ -279,7 +279,7 @@ impl Replica {
             return;
         }
         // A lesson can leave this rule out, to show that aborting alone breaks atomicity.
-        if out.config().without == Without::Waiting {
+        if out.config().without == OmittedRule::Waiting {
             out.log(Line::GaveUp { id });
             return self.on_abort(id, out);
         }

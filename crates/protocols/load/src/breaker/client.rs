@@ -5,7 +5,7 @@ use faultline_runtime::traffic::{Answer, Calls, Demand};
 use faultline_sim::{Outbox, Purpose, Span, Stream, TimerId};
 
 use super::circuit_breaker::{CircuitBreaker, Permit, State};
-use super::process::{Calling, End, Line, Message, Node, Outcome, SERVER, SHOWN, Settings};
+use super::process::{CallPattern, End, Line, Message, Node, Outcome, SERVER, SHOWN, Settings};
 use super::process::{Timer, Try};
 
 /// The range of the extra delay before a call, since a real program that sleeps between calls wakes
@@ -89,7 +89,7 @@ impl Client {
         }
         // Schedule a call now, unless the client makes one call at a time and has one in progress.
         // The end of that call will schedule the next.
-        if out.config().arrivals == Calling::Poisson || self.unfinished == 0 {
+        if out.config().arrivals == CallPattern::Poisson || self.unfinished == 0 {
             self.schedule_first(Start::Staggered, out);
         }
     }
@@ -233,7 +233,7 @@ impl Client {
         let jitter = out.random().span(min, max);
         self.unfinished -= 1;
         let pause = out.config().pause;
-        if out.config().arrivals == Calling::InTurn && pause != NEVER {
+        if out.config().arrivals == CallPattern::InTurn && pause != NEVER {
             self.next = Some(out.set_timer(Timer::Next, pause + jitter));
         }
     }

@@ -5,7 +5,7 @@ use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
 use faultline_sim::{NodeId, Span};
 
-use super::process::{Ask, Calling, Command, SERVER};
+use super::process::{CallPattern, Command, SERVER, ServerCommand};
 use super::{Breaker, console, events, server};
 
 const ERRORS_USAGE: &str = "errors <percent>";
@@ -35,10 +35,10 @@ pub const COMMANDS: &[CommandSpec] = &[
 pub fn read(words: &Words) -> ReadCommand<Breaker> {
     Some(match words.verb() {
         // `fail` with a node's name is left to the common command, which crashes that node.
-        "fail" if words.rest().is_empty() => Ok(user_command(Ask::Fail)),
+        "fail" if words.rest().is_empty() => Ok(user_command(ServerCommand::Fail)),
         "recover" => words
             .arguments::<0>("recover")
-            .map(|_| user_command(Ask::Recover)),
+            .map(|_| user_command(ServerCommand::Recover)),
         "errors" => read_errors(words),
         "rate" | "every" => live::read_pace(words, "pause", RATE_MAX, set_interval)?,
         _ => console::read_command(words)?.map(user_command),
@@ -67,7 +67,7 @@ fn read_errors(words: &Words) -> Result<OwnCommand<Breaker>, CommandError> {
 fn set_interval(run: &mut Scene<Breaker>, interval: Span) -> Result<(), CommandError> {
     let settings = run.reconfigure(live::RATE_MARK);
     settings.pause = interval;
-    let waits = settings.arrivals == Calling::InTurn;
+    let waits = settings.arrivals == CallPattern::InTurn;
     let sentence = live::clients_send(settings.clients, interval, waits);
     run.system.journal.tell(run.world.now(), sentence);
     for client in (1..run.node_count()).map(NodeId) {
@@ -77,15 +77,15 @@ fn set_interval(run: &mut Scene<Breaker>, interval: Span) -> Result<(), CommandE
 }
 
 /// The user's command to make the server fail or recover.
-fn user_command(ask: Ask) -> OwnCommand<Breaker> {
+fn user_command(ask: ServerCommand) -> OwnCommand<Breaker> {
     let text = match ask {
-        Ask::Fail => "fail",
-        Ask::Recover => "recover",
+        ServerCommand::Fail => "fail",
+        ServerCommand::Recover => "recover",
     };
     OwnCommand::new(text, move |run| fail_or_recover(run, ask, Origin::User))
 }
 
-pub fn scripted(ask: Ask) -> OwnCommand<Breaker> {
+pub fn scripted(ask: ServerCommand) -> OwnCommand<Breaker> {
     OwnCommand::new("outage", move |run| {
         fail_or_recover(run, ask, Origin::Script)
     })
@@ -98,18 +98,22 @@ enum Origin {
     Script,
 }
 
-fn fail_or_recover(run: &mut Scene<Breaker>, ask: Ask, origin: Origin) -> Result<(), CommandError> {
+fn fail_or_recover(
+    run: &mut Scene<Breaker>,
+    ask: ServerCommand,
+    origin: Origin,
+) -> Result<(), CommandError> {
     let by_user = origin == Origin::User;
     let command = match ask {
-        Ask::Fail => Command::Fail,
-        Ask::Recover => Command::Recover,
+        ServerCommand::Fail => Command::Fail,
+        ServerCommand::Recover => Command::Recover,
     };
     let refusal = match (ask, server(run).failing) {
-        (Ask::Fail, true) => "the server is already failing",
-        (Ask::Recover, false) => "the server is not failing",
-        (Ask::Recover, true) if run.system.failed_by_user && !by_user => return Ok(()),
+        (ServerCommand::Fail, true) => "the server is already failing",
+        (ServerCommand::Recover, false) => "the server is not failing",
+        (ServerCommand::Recover, true) if run.system.failed_by_user && !by_user => return Ok(()),
         _ if run.world.command(SERVER, command) => {
-            run.system.failed_by_user = by_user && matches!(ask, Ask::Fail);
+            run.system.failed_by_user = by_user && matches!(ask, ServerCommand::Fail);
             let sentence = events::command(ask, run.config().failing);
             run.system.journal.tell(run.world.now(), sentence);
             return Ok(());

@@ -5,7 +5,7 @@ use faultline_runtime::text::excerpt;
 use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Script, Typed};
 use faultline_runtime::{CommandError, Lab, Scene};
 
-use super::process::{Ask, SERVER};
+use super::process::{SERVER, ServerCommand};
 use super::{Breaker, server};
 
 pub const GUIDE: Guide = Guide::new(SCRIPTS, |_| vec![Endpoint::local(SERVER, PORT)]);
@@ -42,14 +42,14 @@ fn curl(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
 }
 
 /// Reads a `curl` command on the timeline.
-pub fn read_command(words: &Words) -> Option<Result<Ask, CommandError>> {
+pub fn read_command(words: &Words) -> Option<Result<ServerCommand, CommandError>> {
     (words.verb() == "curl").then(|| {
         match words
             .request()
             .filter(|request| request.is_post && request.port == PORT)
         {
-            Some(request) if request.path == "fail" => Ok(Ask::Fail),
-            Some(request) if request.path == "recover" => Ok(Ask::Recover),
+            Some(request) if request.path == "fail" => Ok(ServerCommand::Fail),
+            Some(request) if request.path == "recover" => Ok(ServerCommand::Recover),
             _ => Err(CommandError(format!(
                 "'curl {}' does nothing here; use curl -X POST http://localhost:{PORT}/fail \
                  or http://localhost:{PORT}/recover",

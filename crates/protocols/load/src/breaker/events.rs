@@ -5,17 +5,17 @@ use faultline_runtime::text::counted;
 use faultline_sim::{NodeId, Span, World};
 
 use super::circuit_breaker::State;
-use super::process::{Ask, End, Failing, Line, Node, Outcome};
+use super::process::{End, FailureMode, Line, Node, Outcome, ServerCommand};
 use super::{Breaker, clients_in};
 
 /// A lone client's requests are logged individually if they are at least this far apart.
 const LOG_INTERVAL_MIN: Span = Span::from_millis(500);
 
-pub fn command(ask: Ask, failing: Failing) -> &'static str {
+pub fn command(ask: ServerCommand, failing: FailureMode) -> &'static str {
     match (ask, failing) {
-        (Ask::Fail, Failing::Error) => "The server starts to return errors.",
-        (Ask::Fail, Failing::Hang) => "The server hangs.",
-        (Ask::Recover, _) => "The server recovers.",
+        (ServerCommand::Fail, FailureMode::Error) => "The server starts to return errors.",
+        (ServerCommand::Fail, FailureMode::Hang) => "The server hangs.",
+        (ServerCommand::Recover, _) => "The server recovers.",
     }
 }
 

@@ -14,7 +14,7 @@ use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 
 use super::circuit_breaker::State;
 use super::client::Attempt;
-use super::process::{Calling, Failing, Message, Node, Outcome, SERVER};
+use super::process::{CallPattern, FailureMode, Message, Node, Outcome, SERVER};
 use super::{Breaker, server};
 use circuit::Circuit;
 use crowd::Crowd;
@@ -109,11 +109,12 @@ fn node(run: &Scene<Breaker>, id: NodeId) -> TopologyNode {
             _ if is_down => ("", Tone::Bad),
             (false, _) if settings.error_rate_percent > 0.0 => (&*errors, Tone::Bad),
             (false, _) => ("Up", Tone::Ink),
-            (true, Failing::Error) => ("Failing", Tone::Bad),
-            (true, Failing::Hang) => ("Hung", Tone::Bad),
+            (true, FailureMode::Error) => ("Failing", Tone::Bad),
+            (true, FailureMode::Hang) => ("Hung", Tone::Bad),
         };
         let waiting = if is_down { 0 } else { server.station.waiting() };
-        let queues = settings.failing == Failing::Hang || settings.arrivals == Calling::Poisson;
+        let queues =
+            settings.failing == FailureMode::Hang || settings.arrivals == CallPattern::Poisson;
         return TopologyNode {
             role: health.into(),
             tone,

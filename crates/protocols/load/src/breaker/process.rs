@@ -31,8 +31,8 @@ pub struct Settings {
     #[param("Probes", default = 1, range = 1..=10)]
     pub probes: u32,
     /// Whether a failing server returns errors, or hangs: it queues requests and serves none.
-    #[param("A failing server", default = Failing::Error)]
-    pub failing: Failing,
+    #[param("A failing server", default = FailureMode::Error)]
+    pub failing: FailureMode,
     /// When the server fails: only on command, or also at fixed times.
     #[param("Outage", default = Outage::None)]
     pub outage: Outage,
@@ -41,8 +41,8 @@ pub struct Settings {
     pub clients: u32,
     /// Whether a client finishes each request before it makes the next, or makes requests at random
     /// times, as independent users do.
-    #[param("Requests arrive", default = Calling::InTurn)]
-    pub arrivals: Calling,
+    #[param("Requests arrive", default = CallPattern::InTurn)]
+    pub arrivals: CallPattern,
     /// The pause between a client's requests, or their mean gap if they arrive at random.
     #[param("Between requests", default = "1s", range = "10ms"..="60s")]
     pub pause: Span,
@@ -80,7 +80,7 @@ pub struct Settings {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Failing {
+pub enum FailureMode {
     #[choice("Returns errors")]
     Error,
     #[choice("Hangs")]
@@ -98,7 +98,7 @@ pub enum Outage {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Calling {
+pub enum CallPattern {
     #[choice("One after another")]
     InTurn,
     #[choice("At random")]
@@ -110,8 +110,8 @@ impl Settings {
     pub fn arrivals(&self) -> Arrivals {
         let pause = self.pause;
         match self.arrivals {
-            Calling::InTurn => Arrivals::Batches { size: 1, pause },
-            Calling::Poisson => Arrivals::Poisson(pause),
+            CallPattern::InTurn => Arrivals::Batches { size: 1, pause },
+            CallPattern::Poisson => Arrivals::Poisson(pause),
         }
     }
 }
@@ -183,7 +183,7 @@ pub enum Command {
 
 /// A command to the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ask {
+pub enum ServerCommand {
     Fail,
     Recover,
 }
@@ -310,8 +310,10 @@ impl Process for Node {
 
     fn on_command(&mut self, command: Command, out: &mut Outbox<'_, Self>) {
         match (self, command) {
-            (Self::Server(server), Command::Fail) => server.on_command(Ask::Fail, out),
-            (Self::Server(server), Command::Recover) => server.on_command(Ask::Recover, out),
+            (Self::Server(server), Command::Fail) => server.on_command(ServerCommand::Fail, out),
+            (Self::Server(server), Command::Recover) => {
+                server.on_command(ServerCommand::Recover, out)
+            }
             (Self::Client(client), Command::Rate) => client.follow_rate(out),
             // A node gets only the commands of its own role.
             _ => {}

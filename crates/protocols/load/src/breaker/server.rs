@@ -3,7 +3,7 @@
 use faultline_runtime::traffic::{Discipline, Plan, Station};
 use faultline_sim::{NodeId, Outbox, Span, TimerId, World};
 
-use super::process::{Ask, Failing, Message, Node, Outcome, Settings, Timer};
+use super::process::{FailureMode, Message, Node, Outcome, ServerCommand, Settings, Timer};
 
 /// The slowdown of a server that hangs, which is the largest that a station allows.
 const HANG_SLOWDOWN: f64 = 10_000.0;
@@ -36,7 +36,7 @@ impl Server {
     }
 
     /// How many calls wait in its queue for callers who have given up.
-    pub fn waiting_in_vain(&self, world: &World<Node>) -> usize {
+    pub fn abandoned_in_queue(&self, world: &World<Node>) -> usize {
         self.awaited(world).filter(|awaited| !awaited).count()
     }
 
@@ -52,7 +52,7 @@ impl Server {
     pub fn on_call(&mut self, from: NodeId, number: u32, work: Span, out: &mut Outbox<'_, Node>) {
         let error_rate = out.config().error_rate_percent;
         let is_error = if self.failing {
-            out.config().failing == Failing::Error
+            out.config().failing == FailureMode::Error
         } else {
             out.random().percent(error_rate)
         };
@@ -80,8 +80,8 @@ impl Server {
         self.schedule(out);
     }
 
-    pub fn on_command(&mut self, ask: Ask, out: &mut Outbox<'_, Node>) {
-        self.failing = ask == Ask::Fail;
+    pub fn on_command(&mut self, ask: ServerCommand, out: &mut Outbox<'_, Node>) {
+        self.failing = ask == ServerCommand::Fail;
         if self.failing {
             out.note(|| "Fails from now on");
         } else {
@@ -93,7 +93,7 @@ impl Server {
 
     /// Applies the current slowdown, and sets the timer for the next call to finish.
     pub fn schedule(&mut self, out: &mut Outbox<'_, Node>) {
-        let hangs = self.failing && out.config().failing == Failing::Hang;
+        let hangs = self.failing && out.config().failing == FailureMode::Hang;
         let slowness = if hangs { HANG_SLOWDOWN } else { out.slowness() };
         self.station.set_slowness(out.own_time(), slowness);
         let Some(next) = self.station.next().filter(|_| !hangs) else {

@@ -113,7 +113,7 @@ pub enum Message {
     /// The client asks for the listed nodes.
     Lookup { request: u32 },
     /// The result of a lookup.
-    Entries { nodes: Listed, request: u32 },
+    Entries { nodes: NodeList, request: u32 },
     /// The client calls a node.
     Call { request: u32 },
     /// The node's answer.
@@ -146,9 +146,9 @@ impl Message {
 
 /// The nodes that the registry lists: `node1:6001 node2:6002`.
 #[derive(Clone, Debug)]
-pub struct Listed(pub Rc<[NodeId]>);
+pub struct NodeList(pub Rc<[NodeId]>);
 
-impl Display for Listed {
+impl Display for NodeList {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = |node: &NodeId| format!("{}:{}", name(*node), port(*node));
         f.write_str(&self.0.iter().map(text).collect::<Vec<_>>().join(" "))

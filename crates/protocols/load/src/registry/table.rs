@@ -3,7 +3,7 @@
 use faultline_sim::{NodeId, Outbox, Time};
 use litemap::LiteMap;
 
-use super::process::{HttpStatus, Line, Listed, Message, Node, Timer};
+use super::process::{HttpStatus, Line, Message, Node, NodeList, Timer};
 
 /// When the registry last heard from each listed node. It is kept only in memory.
 #[derive(Clone, Debug, Default)]
@@ -26,7 +26,7 @@ impl Table {
     /// long after their TTL.
     pub fn on_lookup(&mut self, client: NodeId, request: u32, out: &mut Outbox<'_, Node>) {
         self.expire(out);
-        let nodes = Listed(self.last_seen.keys().copied().collect());
+        let nodes = NodeList(self.last_seen.keys().copied().collect());
         out.send(client, Message::Entries { nodes, request });
     }
 

@@ -11,7 +11,7 @@ use faultline_view::picture::{Block, Picture, column, either, figure, text};
 use faultline_view::plural::noun_for;
 use faultline_view::{Label, Tone, View};
 
-use super::process::{Keep, Line as LogLine, SERVER, Semantics};
+use super::process::{Line as LogLine, Retention, SERVER, Semantics};
 use super::{Rpc, mechanism, timeline};
 use crate::charts::{failure_tone, heaps, if_tall, over_long_time, stacked};
 use crate::recorders::Count;
@@ -148,7 +148,7 @@ fn totals(run: &Scene<Rpc>) -> Picture {
     ];
     counts.retain(|(count, ..)| *count > 0);
     // Acknowledgements keep the table at one reply for each client, which is not worth a chart.
-    let table = table.filter(|_| run.config().keep != Keep::UntilSeen);
+    let table = table.filter(|_| run.config().keep != Retention::UntilSeen);
     let full = column([if_tall(stacked(outcomes, table)), brief.clone()]).gap(0.2);
     let compact = (!counts.is_empty()).then(|| heaps(&counts));
     Picture::new(either([full].into_iter().chain(compact).chain([brief])))

@@ -31,8 +31,8 @@ pub struct Settings {
     #[param("Deduplicate by", default = Dedup::ClientAndSequence)]
     pub dedup: Dedup,
     /// How long a cached reply stays in the deduplication table.
-    #[param("Keep replies", default = Keep::UntilSeen)]
-    pub keep: Keep,
+    #[param("Keep replies", default = Retention::UntilSeen)]
+    pub keep: Retention,
     /// How long replies stay cached, if they are kept for a fixed time.
     #[param("Retention time", default = "3s", range = "100ms"..="600s")]
     pub keep_for: Span,
@@ -79,7 +79,7 @@ pub enum Dedup {
 
 /// How long the server caches replies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Keep {
+pub enum Retention {
     /// Each request acknowledges the replies that its client no longer needs.
     #[choice("Until acknowledged")]
     UntilSeen,

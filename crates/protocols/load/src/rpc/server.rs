@@ -8,7 +8,7 @@ use faultline_sim::{NodeId, Outbox, Time};
 use litemap::LiteMap;
 
 use super::process::{
-    Dedup, Keep, Line, Message, Node, Receipt, RequestId, SERVER, Semantics, Settings,
+    Dedup, Line, Message, Node, Receipt, RequestId, Retention, SERVER, Semantics, Settings,
 };
 
 /// The server's disk. The list and the cached replies are written atomically, because a crash
@@ -29,7 +29,7 @@ impl Store {
             Dedup::SequenceOnly => SERVER,
         };
         let replies = self.kept.entry(key).or_default();
-        if settings.keep == Keep::ForATime {
+        if settings.keep == Retention::ForATime {
             replies.retain(|cached| now.since(cached.at) < settings.keep_for);
         }
         // If a later request's reply is cached, this is a delayed duplicate, and its client no
@@ -42,7 +42,7 @@ impl Store {
         {
             return *cached_reply;
         }
-        if settings.keep == Keep::UntilSeen {
+        if settings.keep == Retention::UntilSeen {
             replies.retain(|cached| cached.request.number > seen);
         }
         self.list.push(request);

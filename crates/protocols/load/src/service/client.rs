@@ -31,7 +31,7 @@ enum Origin {
 
 /// The target of the client's generated traffic.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum To {
+pub enum Target {
     /// The balancer or, where there is none, the first server.
     First,
     Server(NodeId),
@@ -46,7 +46,7 @@ pub struct Client {
     sources: u32,
     /// The timer of its next request or batch.
     next: Option<TimerId>,
-    to: To,
+    to: Target,
     /// Whether the generated requests are health checks.
     is_polling: bool,
     /// Requests that await a reply.
@@ -72,7 +72,7 @@ impl Client {
             source: Source::new(settings.arrivals()),
             sources: 0,
             next: None,
-            to: To::First,
+            to: Target::First,
             is_polling: false,
             calls: Calls::new(settings.timeout),
             late: Vec::new(),
@@ -100,7 +100,7 @@ impl Client {
             out.cancel_timer(timer);
         }
         self.source = Source::new(out.config().arrivals());
-        self.to = To::First;
+        self.to = Target::First;
         self.is_polling = false;
         self.schedule_first(out);
     }
@@ -131,9 +131,9 @@ impl Client {
             out.cancel_timer(timer);
         }
         self.to = match to {
-            Some(server) => To::Server(server),
-            None if out.config().is_balanced() => To::First,
-            None => To::Each,
+            Some(server) => Target::Server(server),
+            None if out.config().is_balanced() => Target::First,
+            None => Target::Each,
         };
         let pause = out.config().pause;
         self.source = Source::new(Arrivals::Batches { size, pause });
@@ -142,7 +142,7 @@ impl Client {
     }
 
     /// The batch size and target that the user has set; none if the traffic follows the settings.
-    pub fn manual_batches(&self) -> Option<(u32, To)> {
+    pub fn manual_batches(&self) -> Option<(u32, Target)> {
         match self.source.arrivals() {
             Arrivals::Batches { size, .. } if self.sources > 0 => Some((*size, self.to)),
             _ => None,
@@ -166,9 +166,9 @@ impl Client {
             };
             let work = demand.draw(out.random());
             let to = match self.to {
-                To::First => None,
-                To::Server(server) => Some(server),
-                To::Each => {
+                Target::First => None,
+                Target::Server(server) => Some(server),
+                Target::Each => {
                     let first = out.config().first_server().0;
                     let servers = out.node_count() - first;
                     Some(NodeId(first + self.generated % servers))

@@ -12,7 +12,7 @@ use faultline_runtime::typed::{
 use faultline_runtime::{CommandError, Lab, System};
 use faultline_sim::{NodeId, Time};
 
-use super::client::To;
+use super::client::Target;
 use super::commands::SERVERS_MAX;
 use super::process::{CLIENT, Ended};
 use super::settings::Pace;
@@ -64,7 +64,7 @@ fn load_balance(lab: &Lab, _: &CommandLine) -> Result<Typed, CommandError> {
     let is_quiet = match client(run).manual_batches() {
         // Traffic to a single server counts as none, because it shows nothing about how load is
         // spread.
-        Some((threads, to)) => threads == 0 || matches!(to, To::Server(_)),
+        Some((threads, to)) => threads == 0 || matches!(to, Target::Server(_)),
         None => run.config().arrivals == Pace::None,
     };
     let mut typed = Typed::live(|lab| {
@@ -132,7 +132,7 @@ fn node(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     }
     // Restarting the server loses its requests in progress, which would time out in the middle of
     // the next measurement. Restart the client too, so that it forgets them.
-    let is_target = |(threads, to): (u32, To)| threads > 0 && to == To::Server(node);
+    let is_target = |(threads, to): (u32, Target)| threads > 0 && to == Target::Server(node);
     if client(run).manual_batches().is_some_and(is_target) && run.is_up(node) && run.is_up(CLIENT) {
         commands.extend(["crash client", "restart client", "requests 0"].map(String::from));
         text += "Stopped client.py, which was sending requests to this node.\n";
@@ -200,13 +200,13 @@ fn screen(lab: &Lab, since: Time) -> String {
     let mut out = format!("🚀 Starting Client with {threads} threads.\n");
     let servers = run.node_count() - settings.first_server().0;
     let _ = match to {
-        To::Server(server) => writeln!(out, "🎯 Targeting: {}", url(settings.number(server))),
-        To::First => writeln!(
+        Target::Server(server) => writeln!(out, "🎯 Targeting: {}", url(settings.number(server))),
+        Target::First => writeln!(
             out,
             "🔄 {} across {servers} nodes.",
             policy_name(settings.policy)
         ),
-        To::Each => writeln!(out, "🔄 Round-Robin across {servers} nodes."),
+        Target::Each => writeln!(out, "🔄 Round-Robin across {servers} nodes."),
     };
     // Requests sent before `since` belong to an earlier script.
     let is_from_this_script =

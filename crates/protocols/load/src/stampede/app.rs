@@ -2,7 +2,7 @@
 
 use faultline_sim::{Outbox, Span, Time};
 
-use super::cache::{Entry, Found, look_up};
+use super::cache::{Entry, Lookup, look_up};
 use super::process::{CLIENTS, DATABASE, Key, Line, Message, Node, Protection, Request, Settings};
 use super::process::{Source, Traffic};
 
@@ -77,26 +77,26 @@ impl App {
         let draw = 1.0 - out.random().unit();
         let entry = self.cache[request.key.0 as usize];
         match look_up(entry, out.clock(), out.config(), draw) {
-            Found::Fresh => answer(request.number, Source::Cache, out),
-            Found::Early => {
+            Lookup::Fresh => answer(request.number, Source::Cache, out),
+            Lookup::Early => {
                 out.count("early", 1);
-                self.query(request, Found::Early, out);
+                self.query(request, Lookup::Early, out);
             }
-            Found::Stale => {
+            Lookup::Stale => {
                 out.log(Line::Stale(request));
                 answer(request.number, Source::Stale, out);
                 if self.shared_query(request.key, out).is_none() {
-                    self.query(request, Found::Stale, out);
+                    self.query(request, Lookup::Stale, out);
                 }
             }
-            Found::Nothing => match self.shared_query(request.key, out) {
+            Lookup::Nothing => match self.shared_query(request.key, out) {
                 Some(query) => {
                     query.waiters.push((request.number, Source::Flight));
                     self.waiting += 1;
                     out.count("waited", 1);
                     out.log(Line::Waits(request));
                 }
-                None => self.query(request, Found::Nothing, out),
+                None => self.query(request, Lookup::Nothing, out),
             },
         }
     }
@@ -113,7 +113,7 @@ impl App {
     }
 
     /// Queries the database. A request that was served a stale value does not wait for the result.
-    fn query(&mut self, request: Request, found: Found, out: &mut Outbox<'_, Node>) {
+    fn query(&mut self, request: Request, found: Lookup, out: &mut Outbox<'_, Node>) {
         let Request { key, number, .. } = request;
         let queries = &mut self.queries[key.0 as usize];
         out.count("db_queries", 1);
@@ -122,7 +122,7 @@ impl App {
         }
         self.last_query = self.last_query.wrapping_add(1);
         let query = self.last_query;
-        let waiter = (found != Found::Stale).then_some((number, Source::Query));
+        let waiter = (found != Lookup::Stale).then_some((number, Source::Query));
         self.waiting += u32::from(waiter.is_some());
         queries.push(Query {
             number: query,
@@ -131,7 +131,7 @@ impl App {
             waiters: waiter.into_iter().collect(),
         });
         out.send(DATABASE, Message::Query { key, query });
-        let early = found == Found::Early;
+        let early = found == Lookup::Early;
         out.log(Line::Queries {
             request,
             query,

@@ -13,7 +13,7 @@ pub struct Entry {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Found {
+pub enum Lookup {
     Fresh,
     /// A fresh value that this request must refresh early.
     Early,
@@ -24,9 +24,9 @@ pub enum Found {
 }
 
 /// Classifies a cache entry for one request. `draw` is uniform in (0, 1].
-pub fn look_up(entry: Option<Entry>, now: Time, settings: &Settings, draw: f64) -> Found {
+pub fn look_up(entry: Option<Entry>, now: Time, settings: &Settings, draw: f64) -> Lookup {
     let Some(Entry { fresh_until, cost }) = entry else {
-        return Found::Nothing;
+        return Lookup::Nothing;
     };
     match settings.protection {
         Protection::Early if now < fresh_until => {
@@ -34,14 +34,14 @@ pub fn look_up(entry: Option<Entry>, now: Time, settings: &Settings, draw: f64) 
             // (algorithm 2).
             let ahead = cost.scaled(-settings.beta * libm::log(draw));
             if now + ahead >= fresh_until {
-                Found::Early
+                Lookup::Early
             } else {
-                Found::Fresh
+                Lookup::Fresh
             }
         }
-        _ if now < fresh_until => Found::Fresh,
-        Protection::StaleLock if now < fresh_until + settings.stale_for => Found::Stale,
-        _ => Found::Nothing,
+        _ if now < fresh_until => Lookup::Fresh,
+        Protection::StaleLock if now < fresh_until + settings.stale_for => Lookup::Stale,
+        _ => Lookup::Nothing,
     }
 }
 
@@ -54,7 +54,7 @@ mod tests {
     use faultline_runtime::testing::Pairs;
 
     /// Looks up a value that is fresh until 10 s, and whose query took 2 s.
-    fn found(set: Pairs, millis: u64, draw: f64) -> Found {
+    fn found(set: Pairs, millis: u64, draw: f64) -> Lookup {
         let entry = Entry {
             fresh_until: Time::from_secs(10),
             cost: Span::from_secs(2),
@@ -71,19 +71,19 @@ mod tests {
         // With this draw, the refresh comes exactly one query time before the expiry.
         let draw = libm::exp(-1.0);
         for (set, millis, draw, expected) in [
-            (&[] as Pairs, 9_999, draw, Found::Fresh),
-            (&[], 10_000, draw, Found::Nothing),
-            (&[("protection", "jitter")], 10_000, draw, Found::Nothing),
-            (stale, 9_999, draw, Found::Fresh),
-            (stale, 10_000, draw, Found::Stale),
-            (stale, 14_999, draw, Found::Stale),
-            (stale, 15_000, draw, Found::Nothing),
-            (early, 7_999, draw, Found::Fresh),
-            (early, 8_001, draw, Found::Early),
-            (early, 9_999, 1.0, Found::Fresh),
-            (early, 1, 0.005, Found::Early),
-            (early, 10_000, 1.0, Found::Nothing),
-            (eager, 2_001, draw, Found::Early),
+            (&[] as Pairs, 9_999, draw, Lookup::Fresh),
+            (&[], 10_000, draw, Lookup::Nothing),
+            (&[("protection", "jitter")], 10_000, draw, Lookup::Nothing),
+            (stale, 9_999, draw, Lookup::Fresh),
+            (stale, 10_000, draw, Lookup::Stale),
+            (stale, 14_999, draw, Lookup::Stale),
+            (stale, 15_000, draw, Lookup::Nothing),
+            (early, 7_999, draw, Lookup::Fresh),
+            (early, 8_001, draw, Lookup::Early),
+            (early, 9_999, 1.0, Lookup::Fresh),
+            (early, 1, 0.005, Lookup::Early),
+            (early, 10_000, 1.0, Lookup::Nothing),
+            (eager, 2_001, draw, Lookup::Early),
         ] {
             assert_eq!(found(set, millis, draw), expected, "{set:?} at {millis} ms");
         }
@@ -97,7 +97,7 @@ mod tests {
         for (millis, expected) in [(6_000, 0.135), (8_000, 0.368), (9_000, 0.607)] {
             let draws = (0..20_000).map(|_| 1.0 - random.unit());
             let early = draws
-                .filter(|draw| found(&[("protection", "early")], millis, *draw) == Found::Early);
+                .filter(|draw| found(&[("protection", "early")], millis, *draw) == Lookup::Early);
             let share = early.count() as f64 / 20_000.0;
             assert!((share - expected).abs() < 0.01, "{millis} ms: {share}");
         }

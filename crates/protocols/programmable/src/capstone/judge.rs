@@ -26,7 +26,7 @@ pub struct Call {
 }
 
 /// The state of the cluster when a call returns.
-pub struct Over {
+pub struct ReturnState {
     pub at: Time,
     /// The replicas that were up and reachable throughout the call.
     pub up: Vec<NodeId>,
@@ -90,7 +90,7 @@ impl Judge {
 
     /// Records the result of `write_quorum`. `copies` is the number of replicas that have the
     /// value.
-    pub fn wrote(&mut self, call: &Call, over: &Over, stored: bool, copies: usize) {
+    pub fn wrote(&mut self, call: &Call, over: &ReturnState, stored: bool, copies: usize) {
         let (Some((value, _)), key) = (&call.written, &call.key) else {
             return;
         };
@@ -121,7 +121,7 @@ impl Judge {
     pub fn read(
         &mut self,
         call: &Call,
-        over: &Over,
+        over: &ReturnState,
         found: Option<&Label>,
         loses_disk: bool,
     ) -> bool {

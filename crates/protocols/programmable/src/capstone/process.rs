@@ -98,7 +98,7 @@ pub struct Probe;
 
 /// A command from the program to the client.
 #[derive(Clone, Debug)]
-pub enum Ask {
+pub enum ClientCommand {
     Put {
         to: NodeId,
         key: Label,
@@ -114,7 +114,7 @@ pub enum Ask {
     End(Option<Action>, String),
 }
 
-impl faultline_sim::Payload for Ask {
+impl faultline_sim::Payload for ClientCommand {
     fn label(&self) -> Cow<'static, str> {
         match self {
             Self::Put { .. } => "Put",
@@ -188,9 +188,9 @@ impl Client {
         }
     }
 
-    fn on_command(&mut self, ask: Ask, out: &mut Out) {
+    fn on_command(&mut self, ask: ClientCommand, out: &mut Out) {
         match ask {
-            Ask::Put { to, key, new } => {
+            ClientCommand::Put { to, key, new } => {
                 let request = self.next();
                 let Versioned { version, value } = new;
                 let put = Message::Put {
@@ -201,12 +201,14 @@ impl Client {
                 };
                 out.send(to, put);
             }
-            Ask::Get { from, key } => {
+            ClientCommand::Get { from, key } => {
                 let request = self.next();
                 out.send(from, Message::Get { key, request });
             }
-            Ask::Begin(key, action) => self.operation = Some(out.begin_operation(&key, action)),
-            Ask::End(answer, line) => {
+            ClientCommand::Begin(key, action) => {
+                self.operation = Some(out.begin_operation(&key, action))
+            }
+            ClientCommand::End(answer, line) => {
                 if let (Some(operation), Some(answer)) = (self.operation.take(), answer) {
                     out.end_operation(operation, answer);
                 }
@@ -244,7 +246,7 @@ impl Process for Node {
     type Message = Message;
     type Timer = Probe;
     type Disk = Disk;
-    type Command = Ask;
+    type Command = ClientCommand;
     type Line = String;
 
     fn boot(_: &Settings, id: NodeId) -> Self {
@@ -286,7 +288,7 @@ impl Process for Node {
         }
     }
 
-    fn on_command(&mut self, ask: Ask, out: &mut Out) {
+    fn on_command(&mut self, ask: ClientCommand, out: &mut Out) {
         if let Self::Client(client) = self {
             client.on_command(ask, out);
         }

@@ -7,22 +7,22 @@ use super::process::{CONNECTIONS, Node};
 
 /// A worker's current activity.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Does {
-    Nothing,
-    Works,
-    Saves,
+pub enum Activity {
+    Idle,
+    Working,
+    Saving,
     /// Waiting for a database that is busy, is down, or has not received the save.
-    Waits,
+    Waiting,
 }
 
-impl Does {
+impl Activity {
     /// The busy activities, in the order of a worker's `spent` array.
-    pub const ALL: [Self; 3] = [Self::Works, Self::Saves, Self::Waits];
+    pub const ALL: [Self; 3] = [Self::Working, Self::Saving, Self::Waiting];
 
     /// The current activity of the worker `id`.
     pub fn of(nodes: &[Node], id: NodeId, now: Time, is_down: &dyn Fn(NodeId) -> bool) -> Self {
         let (Node::Worker(worker), false) = (&nodes[id.index()], is_down(id)) else {
-            return Self::Nothing;
+            return Self::Idle;
         };
         let serves = |database: &NodeId| match &nodes[database.index()] {
             Node::Database(up) if !is_down(*database) => (0..CONNECTIONS).any(|connection| {
@@ -32,28 +32,28 @@ impl Does {
             _ => false,
         };
         match worker.current.map(|current| current.unsaved) {
-            None => Self::Nothing,
-            Some(None) => Self::Works,
-            Some(_) if worker.saves_in.iter().any(serves) => Self::Saves,
-            Some(_) => Self::Waits,
+            None => Self::Idle,
+            Some(None) => Self::Working,
+            Some(_) if worker.saves_in.iter().any(serves) => Self::Saving,
+            Some(_) => Self::Waiting,
         }
     }
 
     pub const fn word(self) -> &'static str {
         match self {
-            Self::Nothing => "idle",
-            Self::Works => "working",
-            Self::Saves => "saving",
-            Self::Waits => "waiting",
+            Self::Idle => "idle",
+            Self::Working => "working",
+            Self::Saving => "saving",
+            Self::Waiting => "waiting",
         }
     }
 
     pub const fn tone(self) -> Tone {
         match self {
-            Self::Nothing => Tone::Hair,
-            Self::Works => Tone::Series(1),
-            Self::Saves => Tone::Series(0),
-            Self::Waits => Tone::Series(2),
+            Self::Idle => Tone::Hair,
+            Self::Working => Tone::Series(1),
+            Self::Saving => Tone::Series(0),
+            Self::Waiting => Tone::Series(2),
         }
     }
 }

@@ -5,7 +5,7 @@ use faultline_sim::NodeId;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line, Stretch, number};
 
-use super::activity::Does;
+use super::activity::Activity;
 use super::process::QUEUE_MAX;
 use super::program::Kind;
 use super::{Attempt, DataCenter};
@@ -66,7 +66,7 @@ fn keep_busiest(machines: &mut Vec<(NodeId, f64)>, count: usize) {
 
 fn stacked(spent: [f64; 3], stuck: f64) -> Vec<Stretch> {
     let mut busy: f64 = 0.0;
-    let styles = Does::ALL.map(|activity| (activity.word(), activity.tone()));
+    let styles = Activity::ALL.map(|activity| (activity.word(), activity.tone()));
     let parts = styles
         .into_iter()
         .zip(spent)

@@ -7,7 +7,7 @@ use faultline_runtime::Scene;
 use faultline_sim::{Fault, NodeId};
 
 use super::DataCenter;
-use super::process::{Order, USERS};
+use super::process::{MachineCommand, USERS};
 
 pub fn on_fault(run: &mut Scene<DataCenter>, fault: &Fault) {
     if can_stall(fault) && !run.system.expects_faults {
@@ -15,7 +15,7 @@ pub fn on_fault(run: &mut Scene<DataCenter>, fault: &Fault) {
         for node in run.ids().skip(1) {
             run.world.disk_mut(node).expects_faults = true;
             if !run.is_down(node) {
-                run.world.command(node, Order::Watch);
+                run.world.command(node, MachineCommand::Watch);
             }
         }
     }
@@ -44,7 +44,8 @@ fn can_stall(fault: &Fault) -> bool {
 pub fn configure(run: &mut Scene<DataCenter>, node: NodeId) {
     let machine = &run.system.machines[node.index() - 1];
     run.world.disk_mut(node).expects_faults = run.system.expects_faults;
-    run.world.command(node, Order::Become(machine.role()));
+    run.world
+        .command(node, MachineCommand::Become(machine.role()));
     if !machine.routes.is_empty() {
         let command = run.system.routing(node, machine.routes.clone());
         run.world.command(node, command);

@@ -10,7 +10,7 @@ use faultline_sim::{Flight, NodeId, Span};
 use faultline_view::mechanism::Mechanism;
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
-use super::activity::Does;
+use super::activity::Activity;
 use super::process::{CONNECTIONS, Message, Node, USERS};
 use super::program::Kind;
 use super::users::User;
@@ -42,7 +42,7 @@ struct Site {
 struct Worker {
     node: usize,
     name: Label,
-    activity: Does,
+    activity: Activity,
     user: Option<User>,
     has_overflowed: bool,
     /// How recently it was sent a request, from 1 down to 0.
@@ -154,7 +154,7 @@ fn worker(run: &Scene<DataCenter>, id: NodeId) -> Worker {
     let mut view = Worker {
         node: id.index(),
         name: run.name(id),
-        activity: Does::Nothing,
+        activity: Activity::Idle,
         user: None,
         has_overflowed: false,
         glow: 0.0,
@@ -163,7 +163,7 @@ fn worker(run: &Scene<DataCenter>, id: NodeId) -> Worker {
         return view;
     };
     let current = worker.current.as_ref().map(|current| &current.request);
-    view.activity = Does::of(nodes(run), id, run.now(), &|id| run.is_down(id));
+    view.activity = Activity::of(nodes(run), id, run.now(), &|id| run.is_down(id));
     view.user = current.map(|request| request.user);
     view.has_overflowed = worker.overflowed.is_some();
     if let (Node::Users(users), Some(newest)) = (run.node(USERS), worker.waiting.back().or(current))
@@ -198,7 +198,7 @@ fn database(run: &Scene<DataCenter>, id: NodeId) -> Database {
 }
 
 fn style(flight: &Flight<'_, Message>) -> MessageStyle {
-    let saves = Does::Saves.tone();
+    let saves = Activity::Saving.tone();
     match flight.message {
         Message::Request { request } => {
             let style = MessageStyle::request("Request").tone(Tone::Ink);
@@ -248,7 +248,7 @@ impl Site {
 
     fn sentences(&self) -> Vec<String> {
         let mut sentences = vec![self.caption.full.clone()];
-        for activity in Does::ALL {
+        for activity in Activity::ALL {
             let busy = self
                 .workers
                 .iter()
@@ -260,8 +260,8 @@ impl Site {
                 _ => "are",
             };
             let doing = match activity {
-                Does::Waits => "waiting for a database",
-                Does::Saves => "saving an update",
+                Activity::Waiting => "waiting for a database",
+                Activity::Saving => "saving an update",
                 _ => "handling a request",
             };
             sentences.push(format!("{} {verb} {doing}.", listed(names, "and")));

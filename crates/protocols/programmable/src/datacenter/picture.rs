@@ -5,7 +5,7 @@ use faultline_runtime::text::grouped;
 use faultline_view::picture::*;
 use faultline_view::{Tone, View};
 
-use super::activity::Does;
+use super::activity::Activity;
 use super::process::RATE_MAX;
 use super::program::Kind;
 use super::users::{HOT_USER, User};
@@ -236,7 +236,7 @@ impl<'a> Results<'a> {
                         .take(COMMENTS_MAX)
                         .map(|comment| format!("“{comment}”"));
                     text(fields.chain(comments).collect::<Vec<_>>().join(", "))
-                        .outlined(Does::Saves.tone())
+                        .outlined(Activity::Saving.tone())
                 }
                 Some(profile) => text(format!("{} of the updates", profile.updates)),
             };

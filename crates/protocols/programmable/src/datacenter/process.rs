@@ -166,7 +166,7 @@ pub enum Timer {
 
 /// A command to a machine, from the program or from the learner.
 #[derive(Clone, Debug)]
-pub enum Order {
+pub enum MachineCommand {
     /// Assigns the machine's role.
     Become(Role),
     /// Gives a balancer the routes for some users, and the shard of each of its workers.
@@ -184,7 +184,7 @@ pub enum Order {
     Rate(f64),
 }
 
-impl faultline_sim::Payload for Order {
+impl faultline_sim::Payload for MachineCommand {
     fn label(&self) -> std::borrow::Cow<'static, str> {
         match self {
             Self::Become(Role::Balancer(_)) => "Balancer",
@@ -493,7 +493,7 @@ impl Balancer {
 pub struct Worker {
     pub saves_in: Vec<NodeId>,
     pub waiting: VecDeque<Request>,
-    pub current: Option<Current>,
+    pub current: Option<CurrentRequest>,
     /// The user whose request overflowed the queue.
     pub overflowed: Option<User>,
     /// The time spent working, saving, and waiting for a connection.
@@ -508,7 +508,7 @@ pub struct Worker {
 
 /// The request that a worker is handling.
 #[derive(Clone, Copy, Debug)]
-pub struct Current {
+pub struct CurrentRequest {
     pub request: Request,
     /// How many databases have yet to save it; `None` until the worker has handled it.
     pub unsaved: Option<usize>,
@@ -559,7 +559,7 @@ impl Worker {
         } else {
             DEQUEUE_TIME
         };
-        self.current = Some(Current {
+        self.current = Some(CurrentRequest {
             request,
             unsaved: None,
             since: out.now(),
@@ -834,7 +834,7 @@ impl Process for Node {
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Command = Order;
+    type Command = MachineCommand;
     type Line = Line;
 
     fn boot(_: &Settings, id: NodeId) -> Self {
@@ -923,34 +923,40 @@ impl Process for Node {
         }
     }
 
-    fn on_command(&mut self, order: Order, out: &mut Outbox<'_, Self>) {
-        match (self, order) {
-            (node, Order::Become(role)) => {
+    fn on_command(&mut self, command: MachineCommand, out: &mut Outbox<'_, Self>) {
+        match (self, command) {
+            (node, MachineCommand::Become(role)) => {
                 *node = Self::of(&role);
                 if let Self::Balancer(balancer) = node {
                     balancer.watch(out);
                 }
                 out.write_disk(|disk| disk.role = Some(role));
             }
-            (Self::Users(users), Order::Begin { entry, rate }) => users.begin(entry, rate, out),
-            (Self::Users(users), Order::Rate(rate)) => users.change_rate(rate, out),
-            (Self::Balancer(balancer), Order::Route(routes, shards)) => {
+            (Self::Users(users), MachineCommand::Begin { entry, rate }) => {
+                users.begin(entry, rate, out)
+            }
+            (Self::Users(users), MachineCommand::Rate(rate)) => users.change_rate(rate, out),
+            (Self::Balancer(balancer), MachineCommand::Route(routes, shards)) => {
                 balancer.shards = shards;
                 for (user, place) in routes {
                     balancer.routes.insert(user, place);
                 }
             }
-            (Self::Balancer(balancer), Order::Attach(workers)) => balancer.to.extend(workers),
-            (Self::Balancer(balancer), Order::Watch) => balancer.watch(out),
-            (Self::Worker(worker), Order::Watch) => worker.watch(out),
-            (Self::Worker(worker), Order::Reset) => *worker = Worker::new(worker.saves_in.clone()),
+            (Self::Balancer(balancer), MachineCommand::Attach(workers)) => {
+                balancer.to.extend(workers)
+            }
+            (Self::Balancer(balancer), MachineCommand::Watch) => balancer.watch(out),
+            (Self::Worker(worker), MachineCommand::Watch) => worker.watch(out),
+            (Self::Worker(worker), MachineCommand::Reset) => {
+                *worker = Worker::new(worker.saves_in.clone())
+            }
             // Workers halted by an overflow miss their health checks, so forget those results on a
             // reset.
-            (Self::Balancer(balancer), Order::Reset) if out.config().has_crashes() => {
+            (Self::Balancer(balancer), MachineCommand::Reset) if out.config().has_crashes() => {
                 balancer.silent.clear();
                 balancer.awaiting_reply.clear();
             }
-            (Self::Database(database), Order::Reset) => *database = Database::new(),
+            (Self::Database(database), MachineCommand::Reset) => *database = Database::new(),
             // The other combinations have no effect.
             _ => {}
         }

@@ -5,7 +5,7 @@ use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ParamSpec, Scene, Value};
 
 use super::DataCenter;
-use super::process::{Order, RATE_MAX, Settings, USERS};
+use super::process::{MachineCommand, RATE_MAX, Settings, USERS};
 use super::progress::Event;
 
 pub const SPEC: CommandSpec = CommandSpec {
@@ -53,7 +53,7 @@ fn apply(run: &mut Scene<DataCenter>, rate: f64) -> Result<(), CommandError> {
         let reason = "the rate can change only during a simulation, and not in a search or a test";
         return Err(CommandError(reason.into()));
     }
-    run.ask(USERS, Order::Rate(rate))?;
+    run.ask(USERS, MachineCommand::Rate(rate))?;
     run.reconfigure(live::RATE_MARK).rate = rate;
     if let Some(attempt) = run.system.attempts.last_mut() {
         attempt.rate = rate;

@@ -12,7 +12,7 @@ const CRASH_EVERY: Span = Span::from_secs(3);
 const RESTART_AFTER: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Trouble {
+pub enum FaultPattern {
     #[choice("None")]
     None,
     #[choice("A temporary network partition")]
@@ -44,13 +44,13 @@ pub fn script<P: Profile>(
     let mut script = Vec::new();
     let mut add = |at, fault| script.push((at, OwnCommand::outage("trouble", fault)));
     match settings.trouble {
-        Trouble::None => {}
-        Trouble::Partition => {
+        FaultPattern::None => {}
+        FaultPattern::Partition => {
             let [begins, ends] = partition_times(settings);
             partition.into_iter().for_each(|fault| add(begins, fault));
             add(ends, Fault::Heal);
         }
-        Trouble::Crashes => {
+        FaultPattern::Crashes => {
             let mut next = Time::ZERO + STARTS + CRASH_EVERY;
             let mut node = NodeId(0);
             while next + RESTART_AFTER < settings.ends() {

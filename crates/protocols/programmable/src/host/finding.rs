@@ -10,7 +10,7 @@ use faultline_sim::{FaultKind, Monitor, NodeId, Span, Time};
 use faultline_view::Label;
 
 use super::Profile;
-use super::accused::Accused;
+use super::highlights::Highlights;
 use super::history::History;
 use super::settings::Settings;
 use super::workload::guarantee;
@@ -42,7 +42,7 @@ pub struct Finding {
     /// The request that is blamed. `node` is the node that it was sent to.
     pub blamed: Option<usize>,
     pub node: NodeId,
-    pub accused: Accused,
+    pub highlights: Highlights,
     /// The value that a set's read invented, or the upper bound on a counter that was read wrongly.
     /// It is kept apart from `text` for systems that word or export the finding themselves.
     pub figure: i64,
@@ -67,7 +67,7 @@ impl Finding {
             requests,
             blamed,
             node: blamed.map_or(NodeId(0), |index| history[index].node),
-            accused: Accused::default(),
+            highlights: Highlights::default(),
             figure: 0,
             at,
             line: blamed.and_then(|index| history[index].replied.as_ref()?.1.1),
@@ -75,9 +75,9 @@ impl Finding {
     }
 
     /// Limits the quotations of its requests to one key, and keeps these values in them.
-    pub fn accusing(mut self, key: String, values: &[&dyn Display]) -> Self {
-        self.accused.keys.push(key);
-        (self.accused.values).extend(values.iter().map(|value| value.to_string()));
+    pub fn highlighting(mut self, key: String, values: &[&dyn Display]) -> Self {
+        self.highlights.keys.push(key);
+        (self.highlights.values).extend(values.iter().map(|value| value.to_string()));
         self
     }
 

@@ -8,7 +8,7 @@ use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Time};
 use faultline_view::Label;
 
-use super::accused::Accused;
+use super::highlights::Highlights;
 use super::message::{Body, abridged, displayed, entries, items, plain};
 use super::settings::Settings;
 use super::workload::kafka::log_words;
@@ -94,10 +94,10 @@ impl Request {
 
     /// A transaction's operations, for quoting in a message. A final read has too many keys to
     /// quote, so if the finding is about particular keys, only those are kept.
-    pub fn quoted_operations(&self, accused: &Accused) -> Vec<(&str, i64, &Datum)> {
+    pub fn quoted_operations(&self, highlights: &Highlights) -> Vec<(&str, i64, &Datum)> {
         let operations = self.operations();
         operations
-            .filter(|(_, key, _)| !self.is_final || accused.concerns(&format!("k{key}")))
+            .filter(|(_, key, _)| !self.is_final || highlights.concerns(&format!("k{key}")))
             .collect()
     }
 
@@ -106,32 +106,35 @@ impl Request {
         &self,
         (function, key, value): (&str, i64, &Datum),
         settings: &Settings,
-        accused: &Accused,
+        highlights: &Highlights,
     ) -> String {
         match function {
             "w" => format!("write k{key}={value}"),
             "append" => format!("append {value} to k{key}"),
             _ if self.is_ok() => {
-                format!("read k{key}={}", format_value(value, 4, settings, accused))
+                format!(
+                    "read k{key}={}",
+                    format_value(value, 4, settings, highlights)
+                )
             }
             _ => format!("read k{key}"),
         }
     }
 
     /// A short description of the request.
-    pub fn words(&self, settings: &Settings, accused: &Accused) -> String {
+    pub fn words(&self, settings: &Settings, highlights: &Highlights) -> String {
         let field = |name| self.body.get(name).map(plain).unwrap_or_default();
         let offsets = |word| {
-            format_dict(self.body.get("offsets"), accused, &|at| {
+            format_dict(self.body.get("offsets"), highlights, &|at| {
                 format!("{word} {at}")
             })
         };
         match self.body.kind() {
             "txn" => {
-                let operations = self.quoted_operations(accused).into_iter().take(8);
-                let text =
-                    operations.map(|operation| self.operation_words(operation, settings, accused));
-                shorten_quote(&text.collect::<Vec<_>>().join(", "), 100, accused)
+                let operations = self.quoted_operations(highlights).into_iter().take(8);
+                let text = operations
+                    .map(|operation| self.operation_words(operation, settings, highlights));
+                shorten_quote(&text.collect::<Vec<_>>().join(", "), 100, highlights)
             }
             "send" => {
                 let key = self.body.get("key").map(log_words).unwrap_or_default();
@@ -154,7 +157,7 @@ impl Request {
     }
 
     /// A short description of the request's outcome.
-    pub fn outcome_words(&self, settings: &Settings, accused: &Accused) -> String {
+    pub fn outcome_words(&self, settings: &Settings, highlights: &Highlights) -> String {
         let body = match &self.outcome {
             Outcome::Pending => return "waiting".into(),
             Outcome::TimedOut => return "timed out".into(),
@@ -168,35 +171,35 @@ impl Request {
             None | Some(("txn", _)) => "ok".into(),
             Some(("offset", offset)) => format!("offset {offset}"),
             Some(("offsets", offsets)) => {
-                format_dict(Some(offsets), accused, &|at| format!("at {at}"))
+                format_dict(Some(offsets), highlights, &|at| format!("at {at}"))
             }
-            Some(("msgs", _)) if !accused.is_empty() => match self.polled(accused) {
+            Some(("msgs", _)) if !highlights.is_empty() => match self.polled(highlights) {
                 [] => "nothing".into(),
-                pairs => accused.pairs(pairs, 2),
+                pairs => highlights.pairs(pairs, 2),
             },
-            Some(("msgs", logs)) => format_dict(Some(logs), accused, &|pairs| {
+            Some(("msgs", logs)) => format_dict(Some(logs), highlights, &|pairs| {
                 let pairs = items(Some(pairs)).iter();
                 let messages = pairs.filter_map(|pair| items(Some(pair)).last().cloned());
                 abridged(&Datum::List(messages.collect()), 4)
             }),
-            Some((_, value)) => format_value(value, 5, settings, accused),
+            Some((_, value)) => format_value(value, 5, settings, highlights),
         };
-        shorten_quote(&text, 48, accused)
+        shorten_quote(&text, 48, highlights)
     }
 
     /// The `[offset, message]` pairs that a Kafka poll returned for the log that a finding is
     /// about.
-    pub fn polled(&self, accused: &Accused) -> &[Datum] {
+    pub fn polled(&self, highlights: &Highlights) -> &[Datum] {
         let mut logs = entries(self.result("msgs")).iter();
-        let log = logs.find(|(key, _)| accused.concerns(&log_words(key)));
+        let log = logs.find(|(key, _)| highlights.concerns(&log_words(key)));
         items(log.map(|(_, pairs)| pairs))
     }
 }
 
 /// Shortens a quoted request to `chars` characters. One that is quoted for a finding is abridged
 /// already, so it gets a much higher limit that only a huge value reaches.
-fn shorten_quote(text: &str, chars: usize, accused: &Accused) -> String {
-    shortened(text, if accused.is_empty() { chars } else { 400 })
+fn shorten_quote(text: &str, chars: usize, highlights: &Highlights) -> String {
+    shortened(text, if highlights.is_empty() { chars } else { 400 })
 }
 
 /// The requests with their indices.
@@ -211,9 +214,14 @@ pub fn final_reads(history: &History) -> impl Iterator<Item = (usize, &Request)>
 
 /// Formats a value in a response. A long list is abridged to `max_items` items, but always keeps
 /// those that the finding is about.
-fn format_value(value: &Datum, max_items: usize, settings: &Settings, accused: &Accused) -> String {
+fn format_value(
+    value: &Datum,
+    max_items: usize,
+    settings: &Settings,
+    highlights: &Highlights,
+) -> String {
     match value {
-        Datum::List(elements) => accused.list(elements, max_items),
+        Datum::List(elements) => highlights.list(elements, max_items),
         _ if settings.is_external => settings.excerpt(value),
         // Quote a string such as "7", so that it is not mistaken for the number.
         _ => displayed(value),
@@ -224,14 +232,14 @@ fn format_value(value: &Datum, max_items: usize, settings: &Settings, accused: &
 /// are listed.
 fn format_dict(
     dict: Option<&Datum>,
-    accused: &Accused,
+    highlights: &Highlights,
     format_entry: &dyn Fn(&Datum) -> String,
 ) -> String {
     let entries = entries(dict)
         .iter()
         .map(|(key, value)| (log_words(key), value));
     let quoted: Vec<_> = entries
-        .filter(|(key, _)| accused.concerns(key))
+        .filter(|(key, _)| highlights.concerns(key))
         .map(|(key, value)| format!("{key} {}", format_entry(value)))
         .collect();
     if quoted.is_empty() {
@@ -247,7 +255,12 @@ pub fn transaction_name(index: usize) -> String {
 }
 
 /// A request and its outcome on one line.
-pub fn describe(history: &History, index: usize, settings: &Settings, accused: &Accused) -> String {
+pub fn describe(
+    history: &History,
+    index: usize,
+    settings: &Settings,
+    highlights: &Highlights,
+) -> String {
     let request = &history[index];
     let name = if settings.workload.is_transactional() {
         transaction_name(index) + ", "
@@ -259,8 +272,8 @@ pub fn describe(history: &History, index: usize, settings: &Settings, accused: &
         settings.name(request.client),
         settings.name(request.node),
         seconds(request.start),
-        request.words(settings, accused),
-        request.outcome_words(settings, accused)
+        request.words(settings, highlights),
+        request.outcome_words(settings, highlights)
     )
 }
 

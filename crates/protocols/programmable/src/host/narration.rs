@@ -56,7 +56,7 @@ pub fn text(judge: &Judge, verdict: &Verdict, now: Time) -> String {
     let mut text = format!("{}\n{status}: {reason}\n", log(judge));
     if let Some(finding) = verdict.finding() {
         for index in &finding.requests {
-            let line = describe(&judge.history, *index, &judge.settings, &finding.accused);
+            let line = describe(&judge.history, *index, &judge.settings, &finding.highlights);
             text += &format!("  {line}\n");
         }
     }

@@ -9,8 +9,8 @@ use faultline_view::picture::*;
 use faultline_view::{Tone, Topology, View};
 
 use super::Profile;
-use super::accused::Accused;
 use super::finding::Verdict;
+use super::highlights::Highlights;
 use super::history::{Outcome, Request, transaction_name};
 use super::judge::Judge;
 use super::settings::Settings;
@@ -65,7 +65,7 @@ fn requests(judge: &Judge, verdict: &Verdict) -> Option<Block> {
             judge,
             "The requests that show it",
             &finding.requests,
-            &finding.accused,
+            &finding.highlights,
         )),
         // For transactions, the values read matter more than latency, until some fail.
         _ if settings.workload.is_transactional() && count > 0 && judge.failed == 0 => {
@@ -74,7 +74,7 @@ fn requests(judge: &Judge, verdict: &Verdict) -> Option<Block> {
                 judge,
                 "Latest transactions",
                 &latest,
-                &Accused::default(),
+                &Highlights::default(),
             ))
         }
         _ => None,
@@ -132,7 +132,7 @@ fn with_cost(latencies: Chart, judge: &Judge) -> Block {
 }
 
 /// A table of as many of the last of these requests as fit.
-fn table(judge: &Judge, heading: &str, indices: &[usize], accused: &Accused) -> Block {
+fn table(judge: &Judge, heading: &str, indices: &[usize], highlights: &Highlights) -> Block {
     let variants = [ROWS_MAX, 4, 3, 2, 1].into_iter().flat_map(|rows| {
         let visible = &indices[indices.len().saturating_sub(rows)..];
         // The smallest tables must also fit where two operations are too wide.
@@ -140,7 +140,7 @@ fn table(judge: &Judge, heading: &str, indices: &[usize], accused: &Accused) -> 
         let rows = grid(
             visible
                 .iter()
-                .map(|index| request_row(judge, *index, per_line, accused)),
+                .map(|index| request_row(judge, *index, per_line, highlights)),
         )
         .gap(0.5);
         [
@@ -151,7 +151,12 @@ fn table(judge: &Judge, heading: &str, indices: &[usize], accused: &Accused) -> 
     either(variants)
 }
 
-fn request_row(judge: &Judge, index: usize, per_line: usize, accused: &Accused) -> [Block; 4] {
+fn request_row(
+    judge: &Judge,
+    index: usize,
+    per_line: usize,
+    highlights: &Highlights,
+) -> [Block; 4] {
     let request = &judge.history[index];
     let is_txn = request.body.kind() == "txn";
     let name = if is_txn {
@@ -162,16 +167,16 @@ fn request_row(judge: &Judge, index: usize, per_line: usize, accused: &Accused) 
     let node = judge.settings.name(request.node);
     let arrow = if is_txn { "" } else { "→\u{a0}" };
     let description = request
-        .outcome_words(&judge.settings, accused)
+        .outcome_words(&judge.settings, highlights)
         .replace("error ", "error\u{a0}");
     let outcome = text(format!("{arrow}{description}"));
     [
         text(name).strong(),
         text(node.clone()).round().outlined(Tone::Ink).node(node),
         if is_txn {
-            operations(request, per_line, &judge.settings, accused)
+            operations(request, per_line, &judge.settings, highlights)
         } else {
-            text(request.words(&judge.settings, accused))
+            text(request.words(&judge.settings, highlights))
         },
         match request.outcome {
             Outcome::Pending => outcome.quiet(),
@@ -183,11 +188,16 @@ fn request_row(judge: &Judge, index: usize, per_line: usize, accused: &Accused) 
 
 /// A transaction's operations in the colours of their keys: reads outlined, and writes filled.
 /// If they do not fit on one line, each line has `per_line` of them.
-fn operations(request: &Request, per_line: usize, settings: &Settings, accused: &Accused) -> Block {
+fn operations(
+    request: &Request,
+    per_line: usize,
+    settings: &Settings,
+    highlights: &Highlights,
+) -> Block {
     let operation_block = |operation: (&str, i64, _)| {
         let block = text(
             request
-                .operation_words(operation, settings, accused)
+                .operation_words(operation, settings, highlights)
                 .replace(' ', "\u{a0}"),
         );
         let tone = Tone::Series((operation.1 - 1) as u8 % 2);
@@ -197,7 +207,7 @@ fn operations(request: &Request, per_line: usize, settings: &Settings, accused: 
         }
     };
     // Show at most four operations. Only a final read has more.
-    let quoted = request.quoted_operations(accused);
+    let quoted = request.quoted_operations(highlights);
     let is_abridged = request.operations().count() > quoted.len().min(4);
     let more = is_abridged.then(|| text("…"));
     let blocks = quoted.into_iter().take(4).map(operation_block);

@@ -9,7 +9,7 @@ use faultline_runtime::{FromValue, Values};
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::Label;
 
-use super::faults::Trouble;
+use super::faults::FaultPattern;
 use super::services::{SERVICES, Service};
 use super::workload::kafka::LogNames;
 use super::workload::transactions::Consistency;
@@ -33,8 +33,8 @@ pub struct Settings {
     pub timeout: Span,
     pub latency: Span,
     pub cables: Cables,
-    pub trouble: Trouble,
-    pub numbers: Numbers,
+    pub trouble: FaultPattern,
+    pub numbers: ValuePattern,
     pub arrivals: Arrivals,
     pub keys: u32,
     pub consistency: Consistency,
@@ -52,7 +52,7 @@ pub struct Settings {
     /// recordings replay.
     pub is_lax: bool,
     /// Writes a value as the program would: in Python, or in JSON.
-    pub spell: fn(&Datum) -> String,
+    pub format_datum: fn(&Datum) -> String,
     /// The handlers that every server runs.
     pub program: Option<Rc<dyn Program>>,
     sent_per_request: u32,
@@ -78,7 +78,7 @@ pub enum Cables {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Numbers {
+pub enum ValuePattern {
     #[choice("1, 2, 3 and so on")]
     Sequential,
     #[choice("Random")]
@@ -127,8 +127,8 @@ impl Settings {
             timeout: read(values, "timeout", Span::ZERO),
             latency: values.read("latency"),
             cables: read(values, "cables", Cables::All),
-            trouble: read(values, "trouble", Trouble::None),
-            numbers: read(values, "numbers", Numbers::Sequential),
+            trouble: read(values, "trouble", FaultPattern::None),
+            numbers: read(values, "numbers", ValuePattern::Sequential),
             arrivals: read(values, "arrivals", Arrivals::Staggered),
             keys: read(values, "keys", 1),
             consistency,
@@ -139,7 +139,7 @@ impl Settings {
             sent_max: 500,
             is_external: false,
             is_lax: false,
-            spell: Datum::to_string,
+            format_datum: Datum::to_string,
             program: None,
             sent_per_request: 0,
             roles: vec![Role::Server; nodes as usize],
@@ -239,7 +239,7 @@ impl Settings {
 
     /// A value in a sentence. A text keeps its quotation marks, since "0" is not 0.
     pub fn excerpt(&self, value: &Datum) -> String {
-        shortened(&(self.spell)(value), 40)
+        shortened(&(self.format_datum)(value), 40)
     }
 
     /// When the clients stop sending ordinary requests.

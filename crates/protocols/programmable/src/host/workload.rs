@@ -91,7 +91,7 @@ pub fn hash(value: &dyn Display) -> i64 {
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     pub ids: unique_ids::Ids,
-    values: set::Offered,
+    values: set::FirstSends,
     totals: counter::Bounds,
 }
 

@@ -124,7 +124,7 @@ impl Observer {
         self.violations.first()
     }
 
-    pub fn hear(&mut self, node: NodeId, line: &Line) {
+    pub fn note_line(&mut self, node: NodeId, line: &Line) {
         self.pending.push((node, line.clone()));
     }
 

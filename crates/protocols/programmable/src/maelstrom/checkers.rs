@@ -262,7 +262,7 @@ fn keeps_commits(history: &History, settings: &Settings) -> Option<Finding> {
                 text += &format!(", and a commit of the lower {offset} came in between");
                 requests.push(lower);
             }
-            Some(Finding::new("Lost commit", text, history, &requests).accusing(log, &[]))
+            Some(Finding::new("Lost commit", text, history, &requests).highlighting(log, &[]))
         })
     })
 }
@@ -303,7 +303,7 @@ fn own_writes(history: &History, _: &Settings) -> Option<Finding> {
                     let text =
                         format!("{name} read k{key}={value} after {by} had written {written}");
                     let finding = Finding::new("Stale read", text, history, &[writer, index]);
-                    return Some(finding.accusing(format!("k{key}"), &[written, value]));
+                    return Some(finding.highlighting(format!("k{key}"), &[written, value]));
                 }
             }
             session.seen.push(value);

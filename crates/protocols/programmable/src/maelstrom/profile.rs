@@ -5,7 +5,7 @@ use faultline_sim::{Kernel, NodeId, Span, Stream, Time};
 
 use super::Maelstrom;
 use crate::host::client::Client;
-use crate::host::faults::Trouble;
+use crate::host::faults::FaultPattern;
 use crate::host::finding::Safety;
 use crate::host::judge::Judge;
 use crate::host::message::Body;
@@ -59,8 +59,8 @@ pub struct Params {
     #[param("Jitter", default = true)]
     jitter: bool,
     /// Which faults are injected while the workload runs. A partition divides only the nodes.
-    #[param("Faults", default = Trouble::None)]
-    trouble: Trouble,
+    #[param("Faults", default = FaultPattern::None)]
+    trouble: FaultPattern,
     /// The number in the first node's name. Maelstrom itself starts at n0.
     #[param("First node", default = 1, range = 0..=1)]
     first_node: u32,

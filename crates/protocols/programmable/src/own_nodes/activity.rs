@@ -43,7 +43,7 @@ pub struct Activity {
     /// Whether the program has ever set a timer.
     pub has_timers: bool,
     pub was_partitioned: bool,
-    pub star: HubDetector,
+    pub hub_detector: HubDetector,
 }
 
 impl Activity {
@@ -75,7 +75,7 @@ impl Activity {
         if let Line::Sent(to, _) = line
             && node.max(*to).0 < settings.nodes
         {
-            self.star.record(node, *to);
+            self.hub_detector.record(node, *to);
         }
         match line {
             Line::Sent(to, body)

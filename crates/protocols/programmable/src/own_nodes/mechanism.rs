@@ -136,7 +136,7 @@ fn node(run: &Scene<OwnNodes>, id: NodeId, has_value: bool) -> TopologyNode {
 fn hub(run: &Scene<OwnNodes>) -> Option<NodeId> {
     let settings = run.config();
     let is_large_mesh = settings.cables == Cables::All && settings.nodes as usize > LANES_MAX;
-    let hub = run.system.activity.star.hub(settings.nodes);
+    let hub = run.system.activity.hub_detector.hub(settings.nodes);
     hub.filter(|_| is_large_mesh && settings.workload == Workload::Broadcast)
 }
 

@@ -10,13 +10,13 @@ use faultline_sim::{Kernel, NodeId, Span, Stream, Time};
 use super::OwnNodes;
 use super::commands::ordered;
 use crate::host::client::Client;
-use crate::host::faults::Trouble;
+use crate::host::faults::FaultPattern;
 use crate::host::finding::Safety;
 use crate::host::judge::Judge;
 use crate::host::message::{Body, int};
 use crate::host::process::{Line, Node, Out, send};
 use crate::host::server::Server;
-use crate::host::settings::{Arrivals, Cables, Numbers, Settings};
+use crate::host::settings::{Arrivals, Cables, Settings, ValuePattern};
 use crate::host::workload::{self, Workload, counter, echo, register, set, unique_ids};
 use crate::host::{Checks, Profile, rate};
 
@@ -41,8 +41,8 @@ const fn nodes(option: &'static str, count: i64) -> Preset {
 #[expect(dead_code, reason = "the host's settings read them by name")]
 pub struct Params {
     /// Which requests the clients send, and what the checker expects of the responses.
-    #[param("Workload", default = Offered::Echo, presets = NODES)]
-    workload: Offered,
+    #[param("Workload", default = OfferedWorkload::Echo, presets = NODES)]
+    workload: OfferedWorkload,
     /// How many nodes run the program.
     #[param("Nodes", default = 2, range = 1..=25)]
     nodes: u32,
@@ -65,11 +65,11 @@ pub struct Params {
     #[param("Topology", default = Cables::All)]
     cables: Cables,
     /// Which faults are injected while the workload runs.
-    #[param("Faults", default = Trouble::None)]
-    trouble: Trouble,
+    #[param("Faults", default = FaultPattern::None)]
+    trouble: FaultPattern,
     /// Which numbers the clients echo and broadcast. A program cannot guess random ones.
-    #[param("Numbers", default = Numbers::Sequential)]
-    numbers: Numbers,
+    #[param("Numbers", default = ValuePattern::Sequential)]
+    numbers: ValuePattern,
     /// Whether the clients take turns, or all send their requests at the same instant.
     #[param("Request timing", default = Arrivals::Staggered)]
     arrivals: Arrivals,
@@ -80,7 +80,7 @@ pub struct Params {
 
 /// The host's workloads that the lab offers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Offered {
+pub enum OfferedWorkload {
     #[choice("None (no clients)")]
     None,
     #[choice("Echo")]
@@ -129,10 +129,10 @@ impl Profile for OwnNodes {
         let turn = client.values;
         client.values += 1;
         let mut number = |nth| match settings.numbers {
-            Numbers::Sequential => client.value(nth, settings),
-            Numbers::Random => client.value(nth, settings) * 100 + random.index(100) as i64,
+            ValuePattern::Sequential => client.value(nth, settings),
+            ValuePattern::Random => client.value(nth, settings) * 100 + random.index(100) as i64,
             // Each number comes twice in a row, again later, and from every client.
-            Numbers::Repeated => nth / 2 % 3 + 1,
+            ValuePattern::Repeated => nth / 2 % 3 + 1,
         };
         Some(match settings.workload {
             Workload::Echo => echo::request("hello", number(turn)),

@@ -9,12 +9,12 @@ use faultline_sim::NodeId;
 use super::OwnNodes;
 use crate::host::message::int;
 use crate::host::settings::Role;
-use crate::role_faults::{self, Found};
+use crate::role_faults::{self, Targets};
 
 type Run = Scene<OwnNodes>;
 
 pub fn read(words: &Words, names: Names) -> ReadCommand<OwnNodes> {
-    let find: fn(&Run) -> Found = match (words.verb(), role_faults::role(words)) {
+    let find: fn(&Run) -> Targets = match (words.verb(), role_faults::role(words)) {
         (_, LEADER) => |run| Ok(vec![leader(run)?]),
         (_, "follower") => follower,
         ("partition", "leader-minority") => leader_minority,
@@ -48,20 +48,20 @@ fn leader(run: &Run) -> Result<NodeId, CommandError> {
 
 /// The other nodes on the leader's side of any partition. Crashed ones are included, so that
 /// `restart follower` finds the same node as the earlier `crash follower`.
-fn followers(run: &Run) -> Found {
+fn followers(run: &Run) -> Targets {
     let leader = leader(run)?;
     let follows = |node: &NodeId| *node != leader && !run.network().is_cut(leader, *node);
     Ok(run.config().servers().filter(follows).collect())
 }
 
-fn follower(run: &Run) -> Found {
+fn follower(run: &Run) -> Targets {
     let first = followers(run)?.first().map(|node| vec![*node]);
     first.ok_or_else(|| CommandError("the leader has no follower".into()))
 }
 
 /// A minority made of the leader and its nearest followers. Followers that have restarted are
 /// chosen last, since they may have lost their logs.
-fn leader_minority(run: &Run) -> Found {
+fn leader_minority(run: &Run) -> Targets {
     let leader = leader(run)?;
     let mut nodes = followers(run)?;
     nodes.sort_by_key(|node| (run.life(*node), node.0.abs_diff(leader.0)));
@@ -70,7 +70,7 @@ fn leader_minority(run: &Run) -> Found {
 }
 
 /// The longest prefix of these servers that is still a minority, together with their clients.
-fn minority(run: &Run, mut servers: Vec<NodeId>) -> Found {
+fn minority(run: &Run, mut servers: Vec<NodeId>) -> Targets {
     let settings = run.config();
     servers.truncate((settings.nodes as usize - 1) / 2);
     if servers.is_empty() {

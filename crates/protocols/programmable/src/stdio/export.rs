@@ -6,8 +6,8 @@ use faultline_sim::Span;
 use super::system::Stdio;
 use super::verdict::{UNAVAILABLE, is_available, never_served};
 use super::{Finding, Request, Results, Status, Validity, json};
-use crate::host::accused::Accused;
 use crate::host::finding::{self, Category, Verdict};
+use crate::host::highlights::Highlights;
 use crate::host::history::{self, History, Outcome};
 use crate::host::message::{int, items};
 use crate::host::settings::Settings;
@@ -57,7 +57,7 @@ fn request(request: &history::Request, settings: &Settings) -> Request {
         client: request.client,
         node: request.node,
         kind: request.body.kind().into(),
-        label: request.words(settings, &Accused::default()),
+        label: request.words(settings, &Highlights::default()),
         body: json::object(&request.body.0).to_string(),
         response: response.map(|body| json::object(&body.0).to_string()),
         start: request.start,

@@ -120,7 +120,7 @@ impl Params {
         settings.keys = Keys::per_group(self);
         settings.client_latency = Some(Span::ZERO);
         settings.is_external = true;
-        settings.spell = |value| json::value(value).to_string();
+        settings.format_datum = |value| json::value(value).to_string();
         settings.is_lax = self.is_first_revision();
         settings.consistency = self.consistency.level();
         settings.promise = self.consistency.adjective();

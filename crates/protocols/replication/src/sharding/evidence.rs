@@ -10,7 +10,7 @@ use faultline_view::picture::{Picture, Stage, column, figure, text};
 use faultline_view::{Tone, Topology, View};
 
 use super::placement::Keyspace;
-use super::process::Pictured;
+use super::process::PictureKind;
 use super::quality::{Collisions, Probes};
 
 /// The headline, results and mechanism that the parameter `picture` asks for, if it asks for any.
@@ -18,8 +18,8 @@ pub fn view(keys: &Keyspace) -> Option<Rc<View>> {
     let name = keys.hasher.name()?;
     let tone = |is_good| if is_good { Tone::Ink } else { Tone::Bad };
     let (headline, picture, verdict) = match keys.settings.picture {
-        Pictured::Placement | Pictured::Totals => return None,
-        Pictured::Collisions => {
+        PictureKind::Placement | PictureKind::Totals => return None,
+        PictureKind::Collisions => {
             let collisions = Collisions::new(keys.names(), &keys.hashes);
             let distinct = collisions.total - collisions.count;
             let noun = if distinct == 1 {
@@ -34,7 +34,7 @@ pub fn view(keys: &Keyspace) -> Option<Rc<View>> {
                 collisions.verdict(name),
             )
         }
-        Pictured::Avalanche => {
+        PictureKind::Avalanche => {
             let grid = keys.hasher.avalanche_grid(&Probes::like(keys.names()));
             let headline = figure(grid.percent_biased()).tone(tone(grid.is_good()));
             let legend = text("■\u{a0}flips too rarely  ")

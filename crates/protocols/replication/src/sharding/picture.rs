@@ -17,7 +17,7 @@ use super::hasher::Hasher;
 use super::mechanism;
 use super::moves::{Change, Sharding, holders};
 use super::placement::{KeySet, Keyspace, Placement, StoreId};
-use super::process::Pictured;
+use super::process::PictureKind;
 use super::{expected, max_over_mean, moved, unevenness, user_lookup};
 
 /// The most boxes of dots that fit side by side on a phone. More nodes get bars.
@@ -61,7 +61,7 @@ pub fn view(run: &Scene<Sharding>) -> View {
     panels.push(Panel::Series(moment.moved_over_time()));
     let pictures = keys.evidence.as_deref().cloned().unwrap_or_else(|| {
         let (headline, stage) = match keys.settings.picture {
-            Pictured::Totals => moment.totals(),
+            PictureKind::Totals => moment.totals(),
             _ => (moment.headline(), moment.stage()),
         };
         View {

@@ -13,7 +13,7 @@ use fixedbitset::FixedBitSet;
 use super::hash_quality::avalanche;
 use super::hasher::Hasher;
 use super::hashing::{Hash, Placer, Strategy};
-use super::process::{HashBy, Pictured, Settings};
+use super::process::{HashBy, PictureKind, Settings};
 use super::quality::Range;
 use super::{on_demand, own_keys};
 
@@ -193,7 +193,7 @@ impl Keyspace {
         }
         if matches!(
             keys.settings.picture,
-            Pictured::Collisions | Pictured::Avalanche
+            PictureKind::Collisions | PictureKind::Avalanche
         ) {
             keys.evidence = (on_demand::table().evidence)(&keys);
         }

@@ -49,8 +49,8 @@ pub struct Settings {
     pub nodes: u32,
     /// The change to the cluster after one second: the next node joins, the last one leaves, or
     /// nothing.
-    #[param("Change", default = Planned::Add)]
-    pub change: Planned,
+    #[param("Change", default = PlannedChange::Add)]
+    pub change: PlannedChange,
     /// Points that each node has on the ring; other strategies have no ring.
     #[param("Virtual nodes", default = 100, range = 1..=1_000, log)]
     pub virtual_nodes: u32,
@@ -74,12 +74,12 @@ pub struct Settings {
     pub replicas: u32,
     /// The picture to draw: where the keys are, which keys have the same hash, how often each bit
     /// of a key flips each bit of its hash, or charts of the moves and the load.
-    #[param("Picture", default = Pictured::Placement)]
-    pub picture: Pictured,
+    #[param("Picture", default = PictureKind::Placement)]
+    pub picture: PictureKind,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Pictured {
+pub enum PictureKind {
     #[choice("Placement")]
     Placement,
     #[choice("Collisions")]
@@ -118,7 +118,7 @@ impl HashBy {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Planned {
+pub enum PlannedChange {
     #[choice("Add")]
     Add,
     #[choice("Remove")]

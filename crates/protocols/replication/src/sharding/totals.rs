@@ -113,7 +113,7 @@ impl Totals {
     }
 
     /// The name of the load that the fullest node is compared with.
-    pub fn yardstick(&self) -> &'static str {
+    pub fn baseline_name(&self) -> &'static str {
         if self.is_weighted {
             "the average"
         } else {

@@ -125,7 +125,7 @@ fn the_programs_that_mutation_starts_from_are_valid() {
 }
 
 #[test]
-fn a_guard_that_is_taken_away_is_noticed() {
+fn the_fuzzer_reports_a_violation_when_the_limits_are_lifted() {
     let unguarded = Limits {
         steps: u64::MAX,
         question_steps: u64::MAX,

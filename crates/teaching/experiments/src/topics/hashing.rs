@@ -176,8 +176,8 @@ fn moves(now: &Totals, last_move: &Move, previous: Option<&Totals>) -> Finding {
         let ratio = |totals: &Totals| format!("{:.2}", totals.fullest_over_mean);
         let current = ratio(now);
         let contrast = instead_of(&ratio(now), previous.map(ratio));
-        let yardstick = now.yardstick();
-        format!("The fullest node has {current} times {yardstick}{contrast}.")
+        let baseline_name = now.baseline_name();
+        format!("The fullest node has {current} times {baseline_name}{contrast}.")
     });
     let details: Vec<String> = alternative.into_iter().chain(load).collect();
     Finding {
@@ -191,7 +191,7 @@ fn balance(now: &Totals, previous: Option<&Totals>) -> Finding {
     let effect = format!(
         "the fullest node has {:.2} times {}: {}{contrast}",
         now.fullest_over_mean,
-        now.yardstick(),
+        now.baseline_name(),
         count_of_keys(now, now.fullest)
     );
     let moved = now.last_move.as_ref();

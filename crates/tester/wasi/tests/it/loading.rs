@@ -7,7 +7,7 @@ use sha2::{Digest as _, Sha256};
 use crate::common::load;
 
 #[test]
-fn a_refusal_gives_the_reason_and_the_real_time_route() {
+fn an_unsupported_module_is_refused_with_the_reason_and_an_alternative() {
     for (result, expected) in [
         (Module::new(b"\x7fELF"), "not a WebAssembly module"),
         (Module::new(b"\0asm\x01\0\0\0\x01\x7f"), "damaged"),

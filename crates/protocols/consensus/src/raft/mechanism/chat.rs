@@ -5,10 +5,10 @@ use faultline_view::display::{Dash, Family, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen, TextStyle};
 use faultline_view::{Label, Tone, measure};
 
-use crate::raft::chat::Request;
 use crate::raft::client::{Client, automatic_number};
 use crate::raft::local_writes::WriteOutcome;
-use crate::raft::process::{Ask, CLIENT};
+use crate::raft::process::{CLIENT, ClientRequest};
+use crate::raft::state_machine::Request;
 use crate::raft::{Raft, most_applied};
 
 /// The most messages that are shown, since no canvas has room for more.
@@ -77,12 +77,14 @@ impl ChatWindow {
         let Some((_, server)) = most_applied(run) else {
             return Self(Vec::new());
         };
-        let chat = &server.chat;
+        let chat = &server.state_machine;
         let open = client.open.iter();
         let open = open.filter(|open| chat.response(CLIENT, open.number).is_none());
         let sending = open.filter_map(|open| match &open.ask {
-            Ask::Write(Request::Say { text }) => Some(Bubble::new(None, text, State::Pending)),
-            Ask::Write(Request::Send { from, to, text }) => {
+            ClientRequest::Write(Request::Say { text }) => {
+                Some(Bubble::new(None, text, State::Pending))
+            }
+            ClientRequest::Write(Request::Send { from, to, text }) => {
                 Some(Bubble::new(Some((from, to)), text, State::Pending))
             }
             _ => None,

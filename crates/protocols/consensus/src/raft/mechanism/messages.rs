@@ -8,7 +8,7 @@ use faultline_view::Tone;
 
 use crate::raft::leader;
 use crate::raft::logs::term_tone;
-use crate::raft::process::{Answer, Ask, Message, Node};
+use crate::raft::process::{Answer, ClientRequest, Message, Node};
 use crate::raft::rpc::{AppendEntries, AppendReply, InstallSnapshot, RequestVote, Vote};
 use crate::raft::server::Role;
 
@@ -63,12 +63,12 @@ pub fn style(message: &Message) -> MessageStyle {
     style.tone(term_tone(*term)).detail(detail)
 }
 
-fn request(ask: &Ask) -> MessageStyle {
+fn request(ask: &ClientRequest) -> MessageStyle {
     match ask {
-        Ask::Write(request) => {
+        ClientRequest::Write(request) => {
             MessageStyle::request("Write").detail(shortened(&request.to_string(), 16))
         }
-        Ask::Read | Ask::Get(_) => MessageStyle::request("Read"),
+        ClientRequest::Read | ClientRequest::Get(_) => MessageStyle::request("Read"),
     }
 }
 

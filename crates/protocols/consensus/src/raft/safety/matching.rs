@@ -73,8 +73,8 @@ mod tests {
     use faultline_testing::seeds;
 
     use super::*;
-    use crate::raft::chat::Request;
     use crate::raft::log::{Entry, Snapshot, Update};
+    use crate::raft::state_machine::Request;
 
     fn logs_match_by_full_comparison(left: &Log, right: &Log) -> bool {
         let first = left.snapshot.last.index.max(right.snapshot.last.index) + 1;

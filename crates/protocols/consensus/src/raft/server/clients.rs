@@ -5,14 +5,14 @@ use faultline_sim::{NodeId, Time};
 use super::{Out, Role, Server};
 use crate::raft::client::Operation;
 use crate::raft::log::{Entry, Update};
-use crate::raft::process::{Answer, Ask, Message, Reads, Rule};
+use crate::raft::process::{Answer, ClientRequest, Message, Reads, Rule};
 
 /// A read that waits until the leader has confirmed that it still leads (read index).
 #[derive(Clone, Debug)]
 pub(super) struct PendingRead {
     client: NodeId,
     number: u32,
-    ask: Ask,
+    ask: ClientRequest,
     /// The read index: entries up to here must be applied first.
     index: u32,
     /// A majority must acknowledge a request that was sent at this time or later.
@@ -20,9 +20,15 @@ pub(super) struct PendingRead {
 }
 
 impl Server {
-    pub(super) fn on_request(&mut self, client: NodeId, number: u32, ask: Ask, out: &mut Out) {
-        if let (Ask::Get(key), Reads::Follower) = (&ask, out.config().users.reads) {
-            let answer = Answer::Value(self.chat.value(key));
+    pub(super) fn on_request(
+        &mut self,
+        client: NodeId,
+        number: u32,
+        ask: ClientRequest,
+        out: &mut Out,
+    ) {
+        if let (ClientRequest::Get(key), Reads::Follower) = (&ask, out.config().users.reads) {
+            let answer = Answer::Value(self.state_machine.value(key));
             out.send(client, Message::Reply { number, answer });
             return;
         }
@@ -31,20 +37,20 @@ impl Server {
             out.send(client, Message::Reply { number, answer });
             return;
         };
-        if let (Ask::Write(_), Some((to, _))) = (&ask, leader.transfer) {
+        if let (ClientRequest::Write(_), Some((to, _))) = (&ask, leader.transfer) {
             // New entries would keep the target from catching up.
             let answer = Answer::Transferring(to);
             out.send(client, Message::Reply { number, answer });
             return;
         }
         match ask {
-            Ask::Write(request) => {
+            ClientRequest::Write(request) => {
                 leader.writes.push((client, number));
                 let entries = &out.disk().log.entries;
                 let is_in_log = entries
                     .iter()
                     .any(|entry| is_request(entry, client, number));
-                if is_in_log || self.chat.response(client, number).is_some() {
+                if is_in_log || self.state_machine.response(client, number).is_some() {
                     return self.answer_clients(out);
                 }
                 let update = Update::Request {
@@ -57,7 +63,7 @@ impl Server {
                 }
                 self.append(update, out);
             }
-            Ask::Read | Ask::Get(_) => {
+            ClientRequest::Read | ClientRequest::Get(_) => {
                 leader.reads.push(PendingRead {
                     client,
                     number,
@@ -133,10 +139,10 @@ impl Server {
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
-        let chat = &self.chat;
+        let state_machine = &self.state_machine;
         let applied = self.last_applied;
         leader.writes.retain(|(client, number)| {
-            let response = chat.response(*client, *number);
+            let response = state_machine.response(*client, *number);
             if let Some(response) = response {
                 let number = *number;
                 let answer = Answer::Done(response.clone());
@@ -148,8 +154,8 @@ impl Server {
             let is_ready = applied >= read.index && (has_lease || confirmed >= read.since);
             if is_ready {
                 let answer = match &read.ask {
-                    Ask::Get(key) => Answer::Value(chat.value(key)),
-                    _ => Answer::Texts(chat.texts.clone()),
+                    ClientRequest::Get(key) => Answer::Value(state_machine.value(key)),
+                    _ => Answer::Texts(state_machine.texts.clone()),
                 };
                 let number = read.number;
                 out.send(read.client, Message::Reply { number, answer });
@@ -159,7 +165,7 @@ impl Server {
     }
 
     /// Makes a request for a user at this server. The response appears in the server's log lines.
-    pub fn ask(&mut self, ask: Ask, out: &mut Out) {
+    pub fn ask(&mut self, ask: ClientRequest, out: &mut Out) {
         self.last_request_number += 1;
         let number = self.last_request_number;
         self.local_requests

@@ -25,7 +25,7 @@ impl Server {
             Role::Candidate { votes, .. } => size_of_val(&**votes),
             Role::Follower => 0,
         };
-        peers + self.chat.size_bytes() + size_of_val(&*self.local_requests)
+        peers + self.state_machine.size_bytes() + size_of_val(&*self.local_requests)
     }
 }
 

@@ -23,7 +23,7 @@ impl Server {
             let snapshot = Snapshot {
                 last,
                 members: log.members_up_to(last.index).1.clone(),
-                chat: self.chat.clone(),
+                state_machine: self.state_machine.clone(),
             };
             out.write_disk(|disk| disk.log.install(snapshot));
         }
@@ -57,7 +57,7 @@ impl Server {
     pub(super) fn restore(&mut self, snapshot: Snapshot) {
         self.commit_index = snapshot.last.index;
         self.last_applied = snapshot.last.index;
-        self.chat = snapshot.chat;
+        self.state_machine = snapshot.state_machine;
     }
 }
 

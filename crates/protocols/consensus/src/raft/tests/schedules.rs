@@ -6,12 +6,12 @@ use faultline_runtime::{System, Values};
 use faultline_sim::{Network, NodeId, Span, Time, World};
 use faultline_view::Label;
 
-use crate::raft::chat::{Request, hash};
 use crate::raft::log::{Entries, Entry, EntryId, Update};
-use crate::raft::process::{Ask, CLIENT, Message, Node, NodeCommand, Rule, Settings};
+use crate::raft::process::{CLIENT, ClientRequest, Message, Node, NodeCommand, Rule, Settings};
 use crate::raft::rpc::{AppendEntries, RequestVote, Vote};
 use crate::raft::safety::{Broken, Safety};
 use crate::raft::server::{Role, Server};
+use crate::raft::state_machine::{Request, hash};
 use crate::raft::{Raft, leader};
 
 /// A cluster that follows a schedule deterministically: each message takes 10 ms, and there are no
@@ -78,7 +78,7 @@ impl Schedule {
             _ => None,
         };
         if let Some(request) = request {
-            let ask = Ask::Write(request);
+            let ask = ClientRequest::Write(request);
             assert!(self.world.command(CLIENT, NodeCommand::Ask { ask }));
             return self.safety.observe(&self.world);
         }
@@ -95,7 +95,12 @@ impl Schedule {
             "snapshot" => assert!(self.world.command(node(), NodeCommand::Snapshot)),
             "read" => {
                 let at = if name().is_empty() { CLIENT } else { node() };
-                assert!(self.world.command(at, NodeCommand::Ask { ask: Ask::Read }));
+                assert!(self.world.command(
+                    at,
+                    NodeCommand::Ask {
+                        ask: ClientRequest::Read
+                    }
+                ));
             }
             _ => {
                 let fault = read_fault(&words, Names(&names)).unwrap().unwrap();
@@ -174,7 +179,7 @@ impl Schedule {
     }
 
     fn texts(&self, id: u32) -> Vec<String> {
-        let texts = self.server(id).chat.texts.iter();
+        let texts = self.server(id).state_machine.texts.iter();
         texts.map(|text| text.to_string()).collect()
     }
 }
@@ -522,9 +527,9 @@ fn a_snapshot_replaces_the_state() {
         "100 timeout 1 \n 300 account x \n 500 partition 5 \n 600 delete x \n 700 snapshot 1
         800 heal",
     );
-    assert!(run.server(5).chat != run.server(1).chat);
+    assert!(run.server(5).state_machine != run.server(1).state_machine);
     run.advance_to(Time::from_secs(2));
-    assert!(run.server(5).chat == run.server(1).chat);
+    assert!(run.server(5).state_machine == run.server(1).state_machine);
 }
 
 /// Members change one at a time, even across a change of leader.

@@ -21,7 +21,7 @@ fn expect_leader(lab: &Lab, node: u32, texts: &str) {
     assert_eq!(
         (
             id.0,
-            &*Vec::from_iter(server.chat.texts.iter().cloned()).join(" ")
+            &*Vec::from_iter(server.state_machine.texts.iter().cloned()).join(" ")
         ),
         (node, texts),
         "{}",

@@ -8,7 +8,7 @@ use faultline_view::mechanism::Pen;
 
 use crate::rpc::Rpc;
 use crate::rpc::picture::{colour, is_duplicate};
-use crate::rpc::process::{Dedup, Keep, Line, Receipt, RequestId, SERVER, Semantics, name};
+use crate::rpc::process::{Dedup, Line, Receipt, RequestId, Retention, SERVER, Semantics, name};
 
 /// The most executions that are shown, since no canvas has room for more. `ENTRIES_MAX` does the
 /// same for the table's entries.
@@ -46,14 +46,14 @@ impl Storage {
         }
         entries.sort_unstable_by_key(|receipt| match settings.keep {
             // With one entry for each client, sort by client so that the rows do not move.
-            Keep::UntilSeen => receipt.request.client.0,
+            Retention::UntilSeen => receipt.request.client.0,
             _ => receipt.position,
         });
         let note = |receipt: Receipt| {
             let left = (receipt.at + settings.keep_for).since(run.clock_of(SERVER));
             let note = match left.as_secs_f64() {
                 _ if hit == Some(receipt) => "resent".into(),
-                _ if settings.keep != Keep::ForATime => String::new(),
+                _ if settings.keep != Retention::ForATime => String::new(),
                 0.0 => "expired".into(),
                 left => format!("{left:.1} s"),
             };

@@ -10,7 +10,7 @@ use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::Pen;
 
 use super::{FRESH, SHARED, STALE, paint_waiting};
-use crate::stampede::cache::{Found, look_up};
+use crate::stampede::cache::{Lookup, look_up};
 use crate::stampede::process::{APP, Key, Protection};
 use crate::stampede::{Stampede, nodes};
 
@@ -58,7 +58,7 @@ impl Cache {
             ttls_left: ttls_left.collect(),
             ttl_max: settings.ttl * (1 + jitter),
             fresh: app.fresh(now),
-            serves_stale: look_up(app.cache[0], now, settings, 1.0) == Found::Stale,
+            serves_stale: look_up(app.cache[0], now, settings, 1.0) == Lookup::Stale,
             sharing: waiters.sum(),
             hits: run.counter("hits") as usize,
             is_locked: app

@@ -5,9 +5,9 @@ use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Diagram, Pen};
 use faultline_view::{Label, NodeStatus, Tone, Topology};
 
-use super::super::activity::Does;
+use super::super::activity::Activity;
 use super::super::process::QUEUE_MAX;
-use super::layout::{Floor, Tier};
+use super::layout::{SiteLayout, Tier};
 use super::{Database, Site, Worker};
 use crate::caption::{Caption, label_once};
 
@@ -23,7 +23,7 @@ impl Diagram for Site {
         }
         if self.is_smallest() {
             // Three machines would look tiny on a large canvas, so enlarge them to fill it.
-            let across = if Floor::is_stacked(self, pen.area, pen) {
+            let across = if SiteLayout::is_stacked(self, pen.area, pen) {
                 20.0
             } else {
                 43.0
@@ -31,7 +31,7 @@ impl Diagram for Site {
             let fitted_unit = (pen.area.width / across).min(pen.area.height / 13.5);
             pen.unit = pen.unit.max(fitted_unit.min(pen.unit * 1.9));
         }
-        let is_stacked = Floor::is_stacked(self, pen.area, pen);
+        let is_stacked = SiteLayout::is_stacked(self, pen.area, pen);
         // If there are few machines, trim the spare height so that they stay close to their
         // headings.
         let rows = self
@@ -44,37 +44,37 @@ impl Diagram for Site {
         let area = pen.area.inset(0.0, (spare / 2.0).max(0.0));
         let (head, mut area) = area.split_top(pen.unit * 1.4);
         let mut topology = cluster.clone();
-        let mut floor = Floor::new(self, &mut topology, (area, is_stacked), pen);
-        if floor.workers.is_grid || !floor.workers.is_named {
+        let mut site_layout = SiteLayout::new(self, &mut topology, (area, is_stacked), pen);
+        if site_layout.workers.is_grid || !site_layout.workers.is_named {
             let legend;
             (area, legend) = area.split_bottom(pen.unit * 1.4);
-            floor = Floor::new(self, &mut topology, (area, is_stacked), pen);
+            site_layout = SiteLayout::new(self, &mut topology, (area, is_stacked), pen);
             paint_legend(legend, pen);
         }
-        self.hide_custom_parts(&mut topology, &mut floor, pen);
-        self.paint_trunks(&floor, pen);
-        self.paint_traffic(&topology, &floor, pen);
-        floor.layout.paint(&topology, pen);
-        for (worker, rects) in self.workers.iter().zip(&floor.desks) {
+        self.hide_custom_parts(&mut topology, &mut site_layout, pen);
+        self.paint_trunks(&site_layout, pen);
+        self.paint_traffic(&topology, &site_layout, pen);
+        site_layout.layout.paint(&topology, pen);
+        for (worker, rects) in self.workers.iter().zip(&site_layout.worker_rects) {
             if pen.shows("queues") {
                 let waiting = cluster.nodes[worker.node].queue.unwrap_or(0);
                 paint_queue(worker, rects.1, waiting, pen);
             }
             if cluster.nodes[worker.node].status == NodeStatus::Up
-                && floor.workers.is_named
-                && !floor.workers.is_grid
+                && site_layout.workers.is_named
+                && !site_layout.workers.is_grid
             {
                 paint_activity(worker, rects.0, pen);
             }
         }
         if pen.shows("connections") {
-            for (database, pool) in self.databases.iter().zip(&floor.pools) {
+            for (database, pool) in self.databases.iter().zip(&site_layout.pools) {
                 if cluster.nodes[database.node].status != NodeStatus::Down {
                     self.paint_pool(database, *pool, pen);
                 }
             }
         }
-        self.paint_headings(&floor, (head, is_stacked), pen);
+        self.paint_headings(&site_layout, (head, is_stacked), pen);
     }
 
     fn describe(&self) -> Vec<String> {
@@ -93,24 +93,24 @@ impl Site {
     }
 
     /// Takes out of the cluster the names, queues and links that this diagram draws in its own way.
-    fn hide_custom_parts(&self, topology: &mut Topology, floor: &mut Floor, pen: &Pen) {
+    fn hide_custom_parts(&self, topology: &mut Topology, site_layout: &mut SiteLayout, pen: &Pen) {
         label_once(topology);
         let mut in_grid = vec![false; topology.nodes.len()];
         for worker in &self.workers {
             let node = &mut topology.nodes[worker.node];
             node.queue = None;
             node.tone = worker.activity.tone();
-            node.filled = worker.activity != Does::Nothing;
+            node.filled = worker.activity != Activity::Idle;
             if !node.filled {
                 node.tone = Tone::Muted;
             }
-            if !floor.workers.is_named {
+            if !site_layout.workers.is_named {
                 node.label = Label::default();
             }
             if !pen.shows("queues") {
-                floor.layout.spots[worker.node].tray = None;
+                site_layout.layout.spots[worker.node].tray = None;
             }
-            in_grid[worker.node] = floor.workers.is_grid;
+            in_grid[worker.node] = site_layout.workers.is_grid;
         }
         for database in &self.databases {
             let node = &mut topology.nodes[database.node];
@@ -118,19 +118,23 @@ impl Site {
             node.queue = None;
             node.filled = database.connections.iter().any(Option::is_some);
             node.tone = if node.filled {
-                Does::Saves.tone()
+                Activity::Saving.tone()
             } else {
                 Tone::Ink
             };
-            if !floor.databases.is_named {
+            if !site_layout.databases.is_named {
                 node.label = Label::default();
             }
             if !pen.shows("connections") {
-                floor.layout.spots[database.node].tray = None;
+                site_layout.layout.spots[database.node].tray = None;
             }
-            in_grid[database.node] = floor.databases.is_grid;
+            in_grid[database.node] = site_layout.databases.is_grid;
         }
-        for node in self.balancers.iter().filter(|_| !floor.balancers.is_named) {
+        for node in self
+            .balancers
+            .iter()
+            .filter(|_| !site_layout.balancers.is_named)
+        {
             topology.nodes[*node].label = Label::default();
         }
         let is_drawn = |node: u32| !in_grid[node as usize];
@@ -140,11 +144,11 @@ impl Site {
     }
 
     /// Draws one wide link in place of all the links into a grid of machines.
-    fn paint_trunks(&self, floor: &Floor, pen: &mut Pen) {
+    fn paint_trunks(&self, site_layout: &SiteLayout, pen: &mut Pen) {
         let stroke = Stroke::new(Tone::Muted, pen.unit * 0.3).faded(0.25);
         let side = |tier: &Tier, across: f32| tier.rect.at(across, 0.5);
-        let workers = &floor.workers;
-        let databases = &floor.databases;
+        let workers = &site_layout.workers;
+        let databases = &site_layout.databases;
         if workers.is_grid {
             pen.panel(workers.rect.inset(-2.0, -1.0));
             let sources = if self.balancers.is_empty() {
@@ -153,7 +157,7 @@ impl Site {
                 &self.balancers
             };
             for node in sources {
-                let from = floor.layout.spots[*node].rect().at(1.0, 0.5);
+                let from = site_layout.layout.spots[*node].rect().at(1.0, 0.5);
                 pen.line(from, side(workers, 0.0), stroke);
             }
         }
@@ -162,7 +166,7 @@ impl Site {
             pen.line(side(workers, 1.0), side(databases, 0.0), stroke);
         } else if workers.is_grid {
             for database in &self.databases {
-                let spot = &floor.layout.spots[database.node];
+                let spot = &site_layout.layout.spots[database.node];
                 let to = spot.tray.unwrap_or(spot.rect()).at(0.0, 0.5);
                 pen.line(side(workers, 1.0), to, stroke);
             }
@@ -170,7 +174,7 @@ impl Site {
     }
 
     /// Lights the links that a request has just crossed or on which a save is outstanding.
-    fn paint_traffic(&self, topology: &Topology, floor: &Floor, pen: &mut Pen) {
+    fn paint_traffic(&self, topology: &Topology, site_layout: &SiteLayout, pen: &mut Pen) {
         let unit = pen.unit;
         let mut highlight = |from: usize, to: usize, stroke: Stroke| {
             let ends = (from.min(to) as u32, from.max(to) as u32);
@@ -180,7 +184,7 @@ impl Site {
                 .any(|link| (link.a, link.b) == ends && !link.cut)
             {
                 pen.list
-                    .segments(floor.layout.route(from as u32, to as u32), stroke);
+                    .segments(site_layout.layout.route(from as u32, to as u32), stroke);
             }
         };
         let request = |glow: f32| Stroke::new(Tone::Ink, unit * 0.16).faded(glow);
@@ -202,7 +206,7 @@ impl Site {
             );
         }
         for database in &self.databases {
-            let waits = Stroke::new(Does::Waits.tone(), unit * 0.13).dashed(Dash::Dashed);
+            let waits = Stroke::new(Activity::Waiting.tone(), unit * 0.13).dashed(Dash::Dashed);
             for worker in &database.waiting {
                 highlight(*worker, database.node, waits);
             }
@@ -210,13 +214,13 @@ impl Site {
                 highlight(
                     *worker,
                     database.node,
-                    Stroke::new(Does::Saves.tone(), unit * 0.2),
+                    Stroke::new(Activity::Saving.tone(), unit * 0.2),
                 );
             }
         }
         if pen.shows("connections") {
             for database in &self.databases {
-                if let Some(tray) = floor.layout.spots[database.node].tray {
+                if let Some(tray) = site_layout.layout.spots[database.node].tray {
                     paint_saves(tray, database.waiting.len(), pen);
                 }
             }
@@ -230,7 +234,7 @@ impl Site {
         for (index, connection) in database.connections.iter().enumerate() {
             let slot = Rect::new(pool.x, pool.y + index as f32 * height, pool.width, height);
             let slot = slot.inset(0.0, height * 0.06);
-            let tone = connection.map_or(Tone::Muted, |_| Does::Saves.tone());
+            let tone = connection.map_or(Tone::Muted, |_| Activity::Saving.tone());
             let edge = Stroke::new(tone, 1.0).faded(connection.map_or(0.5, |_| 1.0));
             pen.list
                 .rect(slot, 2.0, Some(Tone::Paper.into()), Some(edge));
@@ -249,14 +253,19 @@ impl Site {
         }
     }
 
-    fn paint_headings(&self, floor: &Floor, (row, is_stacked): (Rect, bool), pen: &mut Pen) {
+    fn paint_headings(
+        &self,
+        site_layout: &SiteLayout,
+        (row, is_stacked): (Rect, bool),
+        pen: &mut Pen,
+    ) {
         let y = row.center().y - 1.0;
         let gap = pen.unit * 0.6;
         let plain = pen.small(Tone::Muted);
         let strong = pen.small(Tone::Ink).bold();
-        let workers = floor.workers.rect;
-        let databases = floor.databases.rect;
-        let left = floor.layout.spots[0].rect().x;
+        let workers = site_layout.workers.rect;
+        let databases = site_layout.databases.rect;
+        let left = site_layout.layout.spots[0].rect().x;
         if let Some(rate) = self.rate {
             let rate = grouped(rate as u64);
             let wordings = [&*format!("{rate} requests/s"), &format!("{rate}/s")];
@@ -286,7 +295,9 @@ impl Site {
         let count = pluralise(self.databases.len(), "database");
         let half = strong.width(&count) / 2.0;
         let middle = match self.databases.first() {
-            Some(first) if !floor.databases.is_grid => floor.layout.spots[first.node].center.x,
+            Some(first) if !site_layout.databases.is_grid => {
+                site_layout.layout.spots[first.node].center.x
+            }
             _ => databases.center().x,
         };
         let at = Point::new(middle.min(databases.right() - half), y);
@@ -302,7 +313,7 @@ impl Site {
 /// Draws the saves that wait for a connection: a dot for each, or their number if the dots do not
 /// fit.
 fn paint_saves(tray: Rect, waiting: usize, pen: &mut Pen) {
-    let tone = Does::Waits.tone();
+    let tone = Activity::Waiting.tone();
     let style = pen.small(tone).bold().centered();
     let dots = (waiting as f32 + 0.3) * tray.height * 0.7;
     if dots <= tray.width || style.size > tray.height + 1.0 {
@@ -356,7 +367,7 @@ fn paint_queue(worker: &Worker, tray: Rect, waiting: u32, pen: &mut Pen) {
 /// Draws a worker's current activity and, if there is room, the user whose request it is handling.
 fn paint_activity(worker: &Worker, rect: Rect, pen: &mut Pen) {
     let (tone, opacity) = match worker.activity {
-        Does::Nothing => (Tone::Muted, 0.07),
+        Activity::Idle => (Tone::Muted, 0.07),
         activity => (activity.tone(), 0.16),
     };
     for background in [Tone::Paper.into(), Paint::new(tone, opacity)] {
@@ -389,7 +400,7 @@ fn paint_activity(worker: &Worker, rect: Rect, pen: &mut Pen) {
 fn paint_legend(row: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let mut at = row.at(0.0, 0.6);
-    for activity in Does::ALL {
+    for activity in Activity::ALL {
         let swatch = Rect::around(at.moved(unit * 0.6, 0.0), unit * 0.5, unit * 0.35);
         let fill = Paint::new(activity.tone(), 0.16);
         let edge = pen.outline(activity.tone());

@@ -55,18 +55,18 @@ impl Tier {
 }
 
 /// The positions of everything in the data centre's diagram.
-pub struct Floor {
+pub struct SiteLayout {
     pub layout: ClusterLayout,
     pub balancers: Tier,
     pub workers: Tier,
     pub databases: Tier,
     /// For each worker, the rectangles for its current request and for its queue.
-    pub desks: Vec<(Rect, Rect)>,
+    pub worker_rects: Vec<(Rect, Rect)>,
     /// For each database, the room for its connections.
     pub pools: Vec<Rect>,
 }
 
-impl Floor {
+impl SiteLayout {
     /// Whether the tiers go from top to bottom instead, as the smallest site's do on a phone.
     pub fn is_stacked(site: &Site, area: Rect, pen: &Pen) -> bool {
         site.is_smallest() && area.width < pen.unit * 28.0 && area.height >= area.width * 0.75
@@ -134,28 +134,28 @@ impl Floor {
             };
         }
         let places = vec![users; cluster.nodes.len()];
-        let mut floor = Self {
+        let mut site_layout = Self {
             layout: ClusterLayout::at(cluster, pen, area, &places, unit),
             balancers: Tier::new(entrance, site.balancers.len(), 3.0, unit),
             workers,
             databases: Tier::new(databases, site.databases.len(), 6.5, unit),
-            desks: Vec::new(),
+            worker_rects: Vec::new(),
             pools: Vec::new(),
         };
-        let spots = &mut floor.layout.spots;
+        let spots = &mut site_layout.layout.spots;
         spots[0].half = (radius, radius * 0.75);
-        for (node, cell) in site.balancers.iter().zip(&floor.balancers.cells) {
+        for (node, cell) in site.balancers.iter().zip(&site_layout.balancers.cells) {
             let half_height = (radius * 0.72).max(unit * 0.7).min(cell.height * 0.45);
             spots[*node].fill(Rect::around(cell.center(), cell.width * 0.48, half_height));
         }
-        for (worker, cell) in site.workers.iter().zip(&floor.workers.cells) {
-            let half = match (is_round, floor.workers.is_named) {
+        for (worker, cell) in site.workers.iter().zip(&site_layout.workers.cells) {
+            let half = match (is_round, site_layout.workers.is_named) {
                 (true, _) => [(pitch * 0.44).min(unit * 1.7).min(cell.width * 0.095); 2],
                 (false, true) => [unit * 1.25, (pitch * 0.45).min(unit)],
                 (false, false) => [cell.width * 0.16, pitch * 0.4],
             };
             let (rest, body) = cell.split_right(2.0 * half[0]);
-            let shows_activity = !floor.workers.is_grid;
+            let shows_activity = !site_layout.workers.is_grid;
             let (tray, activity_rect) =
                 rest.split_left(rest.width * if shows_activity { 0.52 } else { 1.0 });
             let tray = tray_in(tray.inset(0.0, pitch * 0.1), unit * 0.68);
@@ -168,11 +168,11 @@ impl Floor {
             spot.fill(Rect::around(body.center(), half[0], half[1]));
             spot.tray = Some(tray);
             spot.side = Side::Left;
-            floor.desks.push((activity_rect, tray));
+            site_layout.worker_rects.push((activity_rect, tray));
         }
-        for (database, cell) in site.databases.iter().zip(&floor.databases.cells) {
+        for (database, cell) in site.databases.iter().zip(&site_layout.databases.cells) {
             let half = (cell.width * 0.18).min(unit * 1.9);
-            let half = if floor.databases.is_named {
+            let half = if site_layout.databases.is_named {
                 half.max(unit * 1.4)
             } else {
                 half
@@ -184,13 +184,13 @@ impl Floor {
             spot.fill(Rect::around(body.center(), half, half_height));
             spot.tray = Some(tray_in(tray.inset(0.0, cell.height * 0.15), unit * 0.55));
             let half_height = (unit * 1.55).min(cell.height * 0.46);
-            floor.pools.push(Rect::around(
+            site_layout.pools.push(Rect::around(
                 pool.center().moved(1.5, 0.0),
                 pool.width / 2.0 - 1.5,
                 half_height,
             ));
         }
-        floor
+        site_layout
     }
 }
 

@@ -178,7 +178,7 @@ fn index_logs(history: &History, settings: &Settings) -> Result<Index, Box<Findi
             let Record { key, offset, .. } = record;
             let fail = |name, text, other| {
                 let finding = Finding::new(name, text, history, &[other, index]);
-                Box::new(finding.accusing(log_words(key), &[record.message]))
+                Box::new(finding.highlighting(log_words(key), &[record.message]))
             };
             let sent = int(record.message)
                 .and_then(|number| Some((number, sends.get(&(number, hash(key)))?.1)));
@@ -200,7 +200,7 @@ fn index_logs(history: &History, settings: &Settings) -> Result<Index, Box<Findi
                 let text =
                     format!("messages {other} and {message} both have offset {offset} in {key}");
                 let mut finding = fail("Offset conflict", text, first);
-                finding.accused.values.push(other.to_string());
+                finding.highlights.values.push(other.to_string());
                 return Err(finding);
             }
             let (other, first) = *offsets
@@ -256,7 +256,7 @@ fn check_poll_has_no_gaps(
             let key = log_words(key);
             let text = format!("{node}'s poll of {key} from offset {from} {problem}");
             let finding = Finding::new(name, text, history, &[other, index]);
-            Err(Box::new(finding.accusing(key, messages)))
+            Err(Box::new(finding.highlighting(key, messages)))
         };
         let pairs = items(Some(pairs)).iter().map(|pair| items(Some(pair)));
         let returned = pairs.filter_map(|pair| Some((int(pair.first()?)?, pair.last()?)));
@@ -326,7 +326,7 @@ fn check_committed_offsets(
                 let text =
                     format!("{node} listed offset {offset} for {key}, which nobody had reached");
                 let finding = Finding::new("Invented commit", text, history, &[index]);
-                return Err(Box::new(finding.accusing(key, &[])));
+                return Err(Box::new(finding.highlighting(key, &[])));
             }
         }
     }
@@ -360,7 +360,7 @@ pub fn unseen(history: &History, settings: &Settings) -> Option<Finding> {
                     settings.name(node)
                 );
                 Finding::new("Lost write", text, history, &[index, first.0])
-                    .accusing(log_words(key), &[&message])
+                    .highlighting(log_words(key), &[&message])
             })
         })
     })

@@ -5,8 +5,8 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{Span, Time};
 
 use super::{Index, Workload};
-use crate::host::accused::Accused;
 use crate::host::finding::Finding;
+use crate::host::highlights::Highlights;
 use crate::host::history::{History, Request, final_reads, numbered};
 use crate::host::message::{Body, int, items};
 use crate::host::schema::Field;
@@ -41,9 +41,9 @@ pub fn added(workload: Workload, request: &Body) -> Option<i64> {
 
 /// For each value, when it was first sent.
 #[derive(Clone, Debug, Default)]
-pub struct Offered(Index);
+pub struct FirstSends(Index);
 
-impl Offered {
+impl FirstSends {
     pub fn offer(&mut self, value: i64, at: Time) {
         let first = (at.as_nanos() as i64, 0);
         self.0.entry((value, 0)).or_insert(first);
@@ -68,7 +68,7 @@ impl Offered {
         let text = format!("{node} returned {}, {reason}", settings.excerpt(value));
         Some(Finding {
             figure: int(value).unwrap_or(0),
-            accused: Accused {
+            highlights: Highlights {
                 keys: Vec::new(),
                 values: vec![value.to_string()],
             },

@@ -8,8 +8,8 @@ use faultline_isolation::{
 use faultline_runtime::code::Datum;
 
 use super::{Index, Workload};
-use crate::host::accused::Accused;
 use crate::host::finding::{Finding, Safety};
+use crate::host::highlights::Highlights;
 use crate::host::history::{History, Request, final_reads, numbered, transaction_name};
 use crate::host::message::{Body, int, items, plain};
 use crate::host::schema::Field;
@@ -301,14 +301,14 @@ pub fn explain(violation: &Violation, history: &History) -> Finding {
         title(anomaly)
     };
     Finding {
-        accused: accused(anomaly, &involved, transactions),
+        highlights: highlights(anomaly, &involved, transactions),
         ..Finding::new(&title, text, history, &requests)
     }
 }
 
 /// The keys and values to keep when an anomaly's transactions are quoted: its keys, the values that
 /// those transactions wrote to them, and any element of a faulty read that may be the reason.
-fn accused(anomaly: &Anomaly, involved: &[usize], transactions: &[Transaction]) -> Accused {
+fn highlights(anomaly: &Anomaly, involved: &[usize], transactions: &[Transaction]) -> Highlights {
     let keys: Vec<String> = match anomaly {
         Anomaly::Cycle(cycle) => cycle.iter().filter_map(|edge| edge.key.clone()).collect(),
         Anomaly::Read { key, .. } => vec![key.clone()],
@@ -334,7 +334,7 @@ fn accused(anomaly: &Anomaly, involved: &[usize], transactions: &[Transaction]) 
             _ => {}
         }
     }
-    Accused { keys, values }
+    Highlights { keys, values }
 }
 
 /// Describes a lost update between two transactions as one event, which is easier to follow than a
@@ -491,16 +491,19 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
     for (index, other) in final_reads(history) {
         for ((_, key, theirs), ours) in other.operations().zip(&final_values) {
             if theirs != *ours && !(is_empty(theirs) && is_empty(ours)) {
-                let accused = first_difference(key, ours, theirs);
+                let highlights = first_difference(key, ours, theirs);
                 let [ours, theirs] = [*ours, theirs].map(|value| match value {
-                    Datum::List(elements) => accused.list(elements, 4),
+                    Datum::List(elements) => highlights.list(elements, 4),
                     other => plain(other),
                 });
                 let other = settings.name(other.node);
                 let text =
                     format!("{node} ends with k{key}={ours} and {other} with k{key}={theirs}");
                 let finding = Finding::new("Divergence", text, history, &[first, index]);
-                return Some(Finding { accused, ..finding });
+                return Some(Finding {
+                    highlights,
+                    ..finding
+                });
             }
         }
     }
@@ -518,12 +521,12 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
         let name = transaction_name(index);
         let text = format!("{name}'s acknowledged write of {value} to k{key} is gone at the end");
         let finding = Finding::new("Lost write", text, history, &[index, first]);
-        Some(finding.accusing(format!("k{key}"), &[value]))
+        Some(finding.highlighting(format!("k{key}"), &[value]))
     })
 }
 
 /// A key, with the first elements at which its two lists differ.
-fn first_difference(key: i64, ours: &Datum, theirs: &Datum) -> Accused {
+fn first_difference(key: i64, ours: &Datum, theirs: &Datum) -> Highlights {
     let lists = [ours, theirs].map(|list| items(Some(list)));
     let common = lists[0]
         .iter()
@@ -531,7 +534,7 @@ fn first_difference(key: i64, ours: &Datum, theirs: &Datum) -> Accused {
         .take_while(|(ours, theirs)| ours == theirs)
         .count();
     let elements = lists.iter().filter_map(|list| list.get(common));
-    Accused {
+    Highlights {
         keys: vec![format!("k{key}")],
         values: elements.map(Datum::to_string).collect(),
     }
@@ -548,9 +551,12 @@ mod tests {
     fn lists_that_end_alike_are_quoted_where_they_differ() {
         let [ours, theirs] = [[1, 2, 3, 4, 5, 6, 7], [1, 3, 2, 4, 5, 6, 7]]
             .map(|list| Datum::List(list.map(Datum::Int).into()));
-        let accused = first_difference(1, &ours, &theirs);
-        assert_eq!(accused.list(items(Some(&ours)), 4), "[…, 2, 3, …, 6, 7]");
-        assert_eq!(accused.list(items(Some(&theirs)), 4), "[…, 3, 2, …, 6, 7]");
+        let highlights = first_difference(1, &ours, &theirs);
+        assert_eq!(highlights.list(items(Some(&ours)), 4), "[…, 2, 3, …, 6, 7]");
+        assert_eq!(
+            highlights.list(items(Some(&theirs)), 4),
+            "[…, 3, 2, …, 6, 7]"
+        );
     }
 
     #[test]

@@ -4,8 +4,8 @@
 use faultline_isolation::{Action, Anomaly, Dependency, DependencyKind, Transaction};
 use faultline_runtime::text::listed;
 
-use crate::host::accused::Accused;
 use crate::host::finding::Finding;
+use crate::host::highlights::Highlights;
 use crate::host::history::{History, Request, describe, seconds, transaction_name};
 use crate::host::message::entries;
 use crate::host::settings::Settings;
@@ -30,40 +30,48 @@ pub fn requests(finding: &Finding, history: &History, settings: &Settings) -> St
     let mut sentences = String::new();
     for (position, index) in finding.requests.iter().enumerate() {
         if position < quoted || finding.blamed == Some(*index) {
-            let quote = request(history, *index, settings, &finding.accused);
+            let quote = request(history, *index, settings, &finding.highlights);
             sentences.extend([" ", &quote, "."]);
         }
     }
     sentences
 }
 
-fn request(history: &History, index: usize, settings: &Settings, accused: &Accused) -> String {
+fn request(
+    history: &History,
+    index: usize,
+    settings: &Settings,
+    highlights: &Highlights,
+) -> String {
     let request = &history[index];
     let client = settings.name(request.client);
     let node = settings.name(request.node);
     let heading = format!("{client} to {node} at {}", seconds(request.start));
-    if let Some(poll) = describe_poll(request, accused) {
+    if let Some(poll) = describe_poll(request, highlights) {
         format!("{heading}: {poll}")
-    } else if request.is_optional() && (accused.keys.is_empty() || !request.is_ok()) {
+    } else if request.is_optional() && (highlights.keys.is_empty() || !request.is_ok()) {
         let name = transaction_name(index);
-        let outcome = request.outcome_words(settings, accused);
+        let outcome = request.outcome_words(settings, highlights);
         format!("{name}, {heading}: the final read of every key ({outcome})")
     } else {
-        describe(history, index, settings, accused)
+        describe(history, index, settings, highlights)
     }
 }
 
 /// Describes a successful poll of the log that the finding is about; none for any other request.
-fn describe_poll(request: &Request, accused: &Accused) -> Option<String> {
-    let log = accused
+fn describe_poll(request: &Request, highlights: &Highlights) -> Option<String> {
+    let log = highlights
         .keys
         .first()
         .filter(|_| request.result("msgs").is_some())?;
     let mut offsets = entries(request.body.get("offsets")).iter();
     let (_, from) = offsets.find(|(key, _)| log_words(key) == *log)?;
-    let returned = match request.polled(accused) {
+    let returned = match request.polled(highlights) {
         [] => "nothing".to_owned(),
-        pairs => format!("{} as [offset, message]", accused.pairs(pairs, PAIRS_MAX)),
+        pairs => format!(
+            "{} as [offset, message]",
+            highlights.pairs(pairs, PAIRS_MAX)
+        ),
     };
     Some(format!(
         "a poll of {log} from offset {from} returned {returned}"

@@ -37,7 +37,7 @@ pub fn explain(lab: &Lab, finding: &Finding) -> Option<Breach> {
     let writers = numbered(history).filter(|(_, request)| {
         let mut operations = request.operations();
         operations.any(|(function, key, _)| {
-            function != "r" && finding.accused.keys.contains(&format!("k{key}"))
+            function != "r" && finding.highlights.keys.contains(&format!("k{key}"))
         })
     });
     let involved = finding.requests.iter().copied();

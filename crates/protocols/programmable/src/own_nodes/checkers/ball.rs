@@ -85,7 +85,7 @@ pub fn keeps_playing(lab: &Lab, limit: f64) -> CheckResult {
                 trace.run.name(ball.to),
                 seconds(caught.at)
             ),
-            None => trace.fate(ball),
+            None => trace.why_undelivered(ball),
         };
         let aftermath = match next {
             Some(at) => format!("Nobody threw another until {}.", seconds(at)),

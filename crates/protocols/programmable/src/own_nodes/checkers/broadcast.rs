@@ -81,7 +81,7 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
     match attempts.last() {
         Some(last) => {
             let at = seconds(last.sent.at);
-            let outcome = trace.fate(last);
+            let outcome = trace.why_undelivered(last);
             let text = format!(
                 "{names} never received {value}. {} last sent it at {at}, but {outcome}.",
                 run.name(last.from)

@@ -283,7 +283,7 @@ pub fn converges(lab: &Lab) -> CheckResult {
         None => text += &format!(" No other node sent {name} anything."),
         Some(last) if last.dropped.is_some() => {
             let at = seconds(last.sent.at);
-            let outcome = trace.fate(last);
+            let outcome = trace.why_undelivered(last);
             let sender = run.name(last.from);
             text += &format!(" {sender} last sent {name} an update at {at}, but {outcome}.");
             return Err(Breach::new(text)

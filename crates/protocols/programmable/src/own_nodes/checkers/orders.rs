@@ -165,7 +165,7 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> CheckResult {
     let mut hops =
         hops.filter(|message| is_about_order(message, "order") || is_about_order(message, "done"));
     let outcome = match hops.find(|message| message.dropped.is_some()) {
-        Some(hop) => trace.fate(hop),
+        Some(hop) => trace.why_undelivered(hop),
         None => "no response came".into(),
     };
     let gateway = trace.run.name(last.to);

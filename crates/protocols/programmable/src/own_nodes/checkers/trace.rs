@@ -220,7 +220,7 @@ impl<'a> Trace<'a> {
     }
 
     /// Why a message has not arrived, as a clause that can follow "but".
-    pub fn fate(&self, message: &Message) -> String {
+    pub fn why_undelivered(&self, message: &Message) -> String {
         let to = self.run.name(message.to);
         match message.dropped {
             Some((dropped, DropReason::Partition)) => {

@@ -34,7 +34,7 @@ impl ViewData<'_> {
         let balance = format!(
             "fullest node: {:.2} × {}",
             totals.fullest_over_mean,
-            totals.yardstick()
+            totals.baseline_name()
         );
         let is_uneven = self.run.system.imbalance().is_some();
         let headline = figure(format!("{:.1}%", last_move.percent))

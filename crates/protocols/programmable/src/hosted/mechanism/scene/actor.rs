@@ -5,7 +5,7 @@ use faultline_view::mechanism::{Pen, TextStyle};
 use faultline_view::{Label, NodeKind, NodeStatus, Tone};
 
 use super::arrange::Seat;
-use super::plate::clear_ground;
+use super::plate::paint_text_background;
 use crate::hosted::item::{self, Item};
 use crate::hosted::mechanism::items;
 use crate::hosted::widgets::{Card, Row};
@@ -146,7 +146,7 @@ impl Actor {
             items::paint_bare(queue, tray, pen);
             let style = pen.small(Tone::Ink).bold().centered();
             let at = tray.at(0.5, 1.0).moved(0.0, pen.unit * 0.7);
-            clear_ground(
+            paint_text_background(
                 Rect::around(at, style.width(queue.words()) / 2.0, style.size * 0.52),
                 pen,
             );

@@ -5,7 +5,7 @@ use faultline_view::mechanism::{Callout, ClusterLayout, Pen, Side};
 use faultline_view::{Label, Tone};
 
 use super::Actor;
-use super::plate::clear_ground;
+use super::plate::paint_text_background;
 use crate::hosted::widgets::Fields;
 
 /// The indexes of those of the named nodes that are shown.
@@ -68,7 +68,7 @@ impl Region {
         ] {
             let width = style.width(text);
             if width > 0.0 && width <= line.width + 0.5 {
-                clear_ground(line.split_left(width).0, pen);
+                paint_text_background(line.split_left(width).0, pen);
                 pen.text(text, line.at(0.0, 0.5), style);
             }
             line = line.split_left(width + unit * 0.5).1;

@@ -124,7 +124,7 @@ pub fn size(actor: &Actor, inside: Inside, is_terse: bool, pen: &Pen) -> (f32, f
 }
 
 /// Paints the background colour where text will stand, if a link or a partition passes there.
-pub fn clear_ground(rect: Rect, pen: &mut Pen) {
+pub fn paint_text_background(rect: Rect, pen: &mut Pen) {
     let crosses = |pair: &[Point]| rect.is_crossed_by((pair[0], pair[1]));
     let passes = |shape: &Shape| match shape.geometry {
         Geometry::Segments { points } => pen.list.points(points).chunks_exact(2).any(crosses),
@@ -188,7 +188,7 @@ pub fn paint(actor: &Actor, seat: &Seat, plan: &Plan, pen: &mut Pen) {
             height,
         );
         let at = rect.at(0.0, 0.5);
-        clear_ground(rect, pen);
+        paint_text_background(rect, pen);
         pen.reserve(rect);
         match line {
             Line::Text(text, style) => items::fitted_text(text, at, *style, width, pen),

@@ -8,24 +8,24 @@ use super::message::{items, selection};
 /// The keys and values that a finding is about, as they appear in a sentence. The default singles
 /// out nothing.
 #[derive(Clone, Debug, Default)]
-pub struct Accused {
+pub struct Highlights {
     /// Logs, or keys of transactions.
     pub keys: Vec<String>,
     /// Messages in those logs, or elements of lists and sets.
     pub values: Vec<String>,
 }
 
-impl Accused {
+impl Highlights {
     pub const fn is_empty(&self) -> bool {
         self.keys.is_empty() && self.values.is_empty()
     }
 
     /// Whether to keep this key when a quoted request has no room for all its keys.
     pub fn concerns(&self, key: &str) -> bool {
-        self.keys.is_empty() || self.keys.iter().any(|accused| accused == key)
+        self.keys.is_empty() || self.keys.iter().any(|known| known == key)
     }
 
-    /// Formats a list, keeping its accused elements and then the last others, up to `max_items` in
+    /// Formats a list, keeping its highlighted elements and then the last others, up to `max_items` in
     /// all.
     pub fn list(&self, elements: &[Datum], max_items: usize) -> String {
         let formatted: Vec<_> = elements.iter().map(Datum::to_string).collect();
@@ -43,7 +43,7 @@ impl Accused {
         self.select(pairs, &formatted, max_items)
     }
 
-    /// Abridges a list to `max_items` items, keeping the accused values. Only two occurrences of
+    /// Abridges a list to `max_items` items, keeping the highlighted values. Only two occurrences of
     /// each must be kept, since that is enough to show a duplicate.
     fn select(&self, all: &[Datum], formatted: &[String], max_items: usize) -> String {
         let mut required = Vec::new();
@@ -62,17 +62,17 @@ impl Accused {
 mod tests {
     use super::*;
 
-    fn quoted(elements: &[i64], accused: &[i64]) -> String {
-        let accused = Accused {
+    fn quoted(elements: &[i64], highlights: &[i64]) -> String {
+        let highlights = Highlights {
             keys: Vec::new(),
-            values: accused.iter().map(i64::to_string).collect(),
+            values: highlights.iter().map(i64::to_string).collect(),
         };
         let elements: Vec<_> = elements.iter().copied().map(Datum::Int).collect();
-        accused.list(&elements, 3)
+        highlights.list(&elements, 3)
     }
 
     #[test]
-    fn an_abridged_list_keeps_every_accused_value() {
+    fn an_abridged_list_keeps_every_highlighted_value() {
         let log = [1, 2, 3, 4, 5, 6, 7];
         assert_eq!(quoted(&log, &[]), "[…, 5, 6, 7]");
         assert_eq!(quoted(&log, &[1]), "[1, …, 6, 7]");

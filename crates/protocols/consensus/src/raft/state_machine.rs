@@ -108,7 +108,7 @@ struct Session {
 
 /// The state machine. It is identical on all nodes that have applied the same number of entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Chat {
+pub struct StateMachine {
     /// The public messages.
     pub texts: SharedVec<Label>,
     accounts: Vec<Account>,
@@ -121,7 +121,7 @@ pub struct Chat {
     sessions: Vec<Session>,
 }
 
-impl Chat {
+impl StateMachine {
     /// Applies a request, unless it has been applied before.
     pub fn apply(&mut self, client: NodeId, number: u32, request: &Request) {
         if self.response(client, number).is_some() {

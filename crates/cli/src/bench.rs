@@ -18,9 +18,9 @@ const LIMIT_ROUNDS: usize = 7;
 
 /// Benchmark the simulation kernel on a fixed workload.
 ///
-/// The workloads use the real world, network, timer and outbox code. Their results are
-/// deterministic: `check` is identical on every machine, and only the timings differ. Measure one
-/// workload per process, on an otherwise idle machine.
+/// The workloads run on the same event queue, network and timers as any simulation. Their results
+/// are deterministic: `check` is identical on every machine, and only the timings differ. Measure
+/// one workload per process, on an otherwise idle machine.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {

@@ -183,13 +183,15 @@ pub fn watch(callback: Callback<EngineStatus>) -> EngineStatus {
     })
 }
 
-/// [`watch`] for a protocol's stage, where any change needs the engine.
+/// Like [`watch`], for a protocol's stage. Loads the engine, because any change to the run needs
+/// it.
 pub fn preload_and_watch_stage(callback: Callback<EngineStatus>) -> EngineStatus {
     CLIENT.with_borrow_mut(Client::preload);
     watch_stage(callback)
 }
 
-/// [`preload_and_watch_stage`] without loading the engine, which a tape may make unnecessary.
+/// Subscribes the stage to the engine's activity without loading the engine, which a tape may make
+/// unnecessary.
 pub fn watch_stage(callback: Callback<EngineStatus>) -> EngineStatus {
     CLIENT.with_borrow_mut(|client| {
         client.stage_watcher = Some(callback);

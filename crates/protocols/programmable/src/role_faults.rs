@@ -8,6 +8,7 @@ use faultline_runtime::commands::{Names, Words, read_fault};
 use faultline_runtime::{CommandError, OwnCommand, ReadCommand, Scene, System};
 use faultline_sim::{Fault, NodeId};
 
+/// The nodes that have a role, or the reason why the fault cannot be applied.
 pub type Targets = Result<Vec<NodeId>, CommandError>;
 
 /// The word in a command that may be a role.

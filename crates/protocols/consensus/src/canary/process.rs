@@ -70,8 +70,7 @@ pub struct Settings {
     #[param("New model's extra errors", unit = "%", default = 0.0, range = 0.0..=100.0)]
     pub canary_extra_errors_percent: f64,
     /// How much slower the new model is. It shows in the p95 latency once the model gets more than
-    /// 5% of
-    /// the traffic.
+    /// 5% of the traffic.
     #[param("New model's extra latency", unit = "ms", default = 0.0, range = 0.0..=5_000.0)]
     pub canary_extra_latency_ms: f64,
     #[param(from = Rules::default())]

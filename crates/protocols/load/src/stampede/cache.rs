@@ -12,6 +12,7 @@ pub struct Entry {
     pub cost: Span,
 }
 
+/// The result of looking a key up in the cache.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lookup {
     Fresh,

@@ -17,6 +17,8 @@ mod source;
 mod story_folder;
 mod top;
 
+use std::rc::Rc;
+
 use faultline_curriculum::Lesson;
 use faultline_edits::Capture;
 use faultline_sharing::{Address, Story};
@@ -35,7 +37,7 @@ use crate::lesson_page::remote::StateReader;
 /// The editor's entry points.
 pub struct Entries {
     screen: fn(Site, Address) -> Html,
-    open_files: fn(Vec<File>, &'static Handover, Callback<String>),
+    open_files: fn(Vec<File>, Rc<Handover>, Callback<String>),
 }
 
 lazy! { editor:
@@ -104,7 +106,7 @@ pub fn add_moment(lesson: &StateReader, handover: &Handover) {
 }
 
 /// Opens a file of edits or a story's zip file in the editor, or says why not.
-pub async fn open_file(file: File, handover: &'static Handover, refuse: Callback<String>) {
+pub async fn open_file(file: File, handover: Rc<Handover>, refuse: Callback<String>) {
     match Entries::load().await {
         Ok(entries) => (entries.open_files)(vec![file], handover, refuse),
         Err(LoadFailed) => {

@@ -60,9 +60,9 @@ impl PartialEq for StagedChart {
 /// The entry points.
 pub struct Sweeps {
     /// The chart of the current step, with a callback that opens *Plot a sweep*, if that is offered.
-    pub step: fn(&Workspace, &'static Handover, StagedChart, Option<Callback<()>>) -> Html,
+    pub step: fn(&Workspace, Rc<Handover>, StagedChart, Option<Callback<()>>) -> Html,
     /// The contents of *Plot a sweep*, and whether it starts from the current step's chart.
-    pub what_if: fn(&Workspace, &'static Handover, bool) -> Html,
+    pub what_if: fn(&Workspace, Rc<Handover>, bool) -> Html,
 }
 
 lazy! { sweeps:

@@ -79,11 +79,11 @@ pub struct Site {
     /// Shows a notice that lasts only until the reader leaves the open run.
     pub on_run_notice: Callback<String>,
     /// Arguments for the next page that do not fit in its address.
-    pub(crate) handover: &'static Handover,
+    pub(crate) handover: Rc<Handover>,
     /// The state that outlives a code editor.
-    pub(crate) code_state: &'static CodeState,
+    pub(crate) code_state: Rc<CodeState>,
     /// The path that the learner has chosen in this tab.
-    pub(crate) chosen_path: &'static ChosenPath,
+    pub(crate) chosen_path: Rc<ChosenPath>,
 }
 
 /// Properties of the root component.
@@ -114,9 +114,9 @@ pub struct App {
     course: Option<Result<course_page::Page, LoadFailed>>,
     /// The error pages, once their code has loaded or failed to.
     error_pages: Option<Result<&'static error_pages::Pages, LoadFailed>>,
-    handover: &'static Handover,
-    code_state: &'static CodeState,
-    chosen_path: &'static ChosenPath,
+    handover: Rc<Handover>,
+    code_state: Rc<CodeState>,
+    chosen_path: Rc<ChosenPath>,
     _listeners: Vec<EventListener>,
 }
 
@@ -200,12 +200,7 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
-        // These three are needed until the browser unloads the page. Leaking them means that no
-        // code has to drop them, which keeps the destructors of lazily loaded types out of the
-        // first download.
-        let handover: &'static Handover = Box::leak(Box::<Handover>::default());
-        let code_state: &'static CodeState = Box::leak(Box::<CodeState>::default());
-        let chosen_path: &'static ChosenPath = Box::leak(Box::<ChosenPath>::default());
+        let handover = Rc::<Handover>::default();
         storage::on_warning(link.callback(Msg::Notice));
         let mut listeners = vec![
             lesson_page::lab::listen(),
@@ -231,7 +226,7 @@ impl Component for App {
             }));
         }
         listeners.extend(listen_for_dropped_files(
-            handover,
+            Rc::clone(&handover),
             link.callback(Msg::Notice),
         ));
         let device = theme::device();
@@ -257,8 +252,8 @@ impl Component for App {
             course: None,
             error_pages: None,
             handover,
-            code_state,
-            chosen_path,
+            code_state: Rc::default(),
+            chosen_path: Rc::default(),
             _listeners: listeners,
         };
         theme::apply(app.theme());
@@ -363,7 +358,7 @@ impl Component for App {
                 }
                 storage::write(progress::KEY, &progress.to_string());
                 if course().lesson(&slug).is_some_and(|lesson| {
-                    journey::of(&progress, self.chosen_path).is_finished(lesson)
+                    journey::of(&progress, &self.chosen_path).is_finished(lesson)
                 }) {
                     backup_offer::note_work();
                 }
@@ -388,9 +383,9 @@ impl Component for App {
             on_letter_keys: link.callback(|()| Msg::LetterKeys),
             on_notice: link.callback(Msg::Notice),
             on_run_notice: link.callback(Msg::RunNotice),
-            handover: self.handover,
-            code_state: self.code_state,
-            chosen_path: self.chosen_path,
+            handover: Rc::clone(&self.handover),
+            code_state: Rc::clone(&self.code_state),
+            chosen_path: Rc::clone(&self.chosen_path),
         };
         let skip = Callback::from(|event: MouseEvent| {
             // The site routes by URL fragment, so this link must not change the fragment.
@@ -441,7 +436,7 @@ fn stored_progress() -> Progress {
 
 /// Listens for a file that is dropped anywhere on the page, and opens it.
 fn listen_for_dropped_files(
-    handover: &'static Handover,
+    handover: Rc<Handover>,
     refuse: Callback<String>,
 ) -> [EventListener; 2] {
     let listen = |name: &'static str, mut on_drag: Box<dyn FnMut(&DragEvent)>| {
@@ -463,6 +458,7 @@ fn listen_for_dropped_files(
         let Some(file) = files.and_then(|files| files.get(0)) else {
             return;
         };
+        let handover = Rc::clone(&handover);
         let refuse = refuse.clone();
         spawn_local(async move {
             match tools::load().await {

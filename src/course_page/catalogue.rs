@@ -37,7 +37,7 @@ pub fn Catalogue(props: &Props) -> Html {
     let query = use_state(String::new);
     let is_searching = !query.trim().is_empty();
     let corpus = use_loaded("search.bin", &CORPUS, is_searching);
-    let journey = journey::of(&props.site.progress, props.site.chosen_path);
+    let journey = journey::of(&props.site.progress, &props.site.chosen_path);
     let (status, content): (String, Html) = match corpus {
         _ if !is_searching => {
             let tracks = course().tracks.iter().map(|listed| track(props, listed));

@@ -38,8 +38,8 @@ pub fn Home(props: &Props) -> Html {
     let update = use_force_update();
     let on_change = Callback::from(move |()| update.force_update());
     let wants_paths = use_mut_ref(|| false);
-    let chosen_path = site.chosen_path;
-    if paths::follow_link(chosen_path) {
+    let chosen_path = Rc::clone(&site.chosen_path);
+    if paths::follow_link(&chosen_path) {
         *wants_paths.borrow_mut() = true;
     }
     let on_link = on_change.clone();
@@ -53,7 +53,7 @@ pub fn Home(props: &Props) -> Html {
         Some(reviewer) if !review.is_empty() => (reviewer.section)(Rc::clone(&review), on_change),
         _ => Html::default(),
     };
-    let journey = journey::of(&site.progress, site.chosen_path);
+    let journey = journey::of(&site.progress, &site.chosen_path);
     let next = journey.next(outline::of_course()).map(LessonEntry);
     // Defer the catalogue until the first screen is drawn. Until then, an empty placeholder keeps
     // the later sections below the fold.

@@ -1,5 +1,7 @@
 //! The choice between the paths and the whole course, and the lessons of the chosen path.
 
+use std::rc::Rc;
+
 use faultline_curriculum::roadmap::{Path, WHOLE_COURSE};
 use faultline_sharing::Address;
 
@@ -86,7 +88,7 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
             } else {
                 "Start this path"
             }),
-        None => finished(journey, props.site.chosen_path),
+        None => finished(journey, &props.site.chosen_path),
     };
     let is_in_studio = lessons
         .iter()
@@ -106,7 +108,7 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
 }
 
 /// The message for a finished path. "These questions" are those on the lesson tiles beside it.
-fn finished(journey: &Journey, chosen_path: &'static ChosenPath) -> El {
+fn finished(journey: &Journey, chosen_path: &Rc<ChosenPath>) -> El {
     let message = "You have finished this path, and can now answer each of these questions.";
     let next = journey.next_path(outline::of_course());
     let next = next.map(|next| {

@@ -23,7 +23,7 @@ pub fn tile(
 ) -> El {
     let progress = site.progress.of(&lesson.0.slug);
     let LessonEntry(data) = lesson;
-    let journey = journey::of(&site.progress, site.chosen_path);
+    let journey = journey::of(&site.progress, &site.chosen_path);
     let (done, steps) = journey.steps_done(data);
     let minutes = journey.roadmap.main_minutes(data);
     let time = match done {

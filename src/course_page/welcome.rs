@@ -72,7 +72,7 @@ pub fn progress(site: &Site, journey: &Journey, next: Option<LessonEntry>) -> El
 fn continue_link(site: &Site, journey: &Journey, LessonEntry(lesson): LessonEntry) -> El {
     let path = journey.next_path(outline::of_course());
     if let Some(next) = path.filter(|(_, first)| first.slug == lesson.slug) {
-        return next_path::link(journey, site.chosen_path, next)
+        return next_path::link(journey, &site.chosen_path, next)
             .class("black")
             .id("begin");
     }

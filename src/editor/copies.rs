@@ -1,5 +1,7 @@
 //! The dialog that lists the saved copies and stories, and starts or opens others.
 
+use std::rc::Rc;
+
 use faultline_edits::Edits;
 use faultline_page::versions::{are_versions, history, is_default};
 use faultline_sharing::Story;
@@ -22,14 +24,14 @@ struct Props {
     is_lesson: bool,
     /// The id of the copy that is open, if it has been saved.
     open: Option<String>,
-    handover: &'static Handover,
+    handover: Rc<Handover>,
 }
 
-pub fn content(open: &Open, handover: &'static Handover) -> Html {
+pub fn content(open: &Open, handover: &Rc<Handover>) -> Html {
     let slug = open.source.lesson().slug.clone();
     let is_lesson = open.source.is_lesson;
     let open = open.draft.saved.as_ref().map(|saved| saved.id.clone());
-    html! { <Copies {slug} {is_lesson} {open} {handover} /> }
+    html! { <Copies {slug} {is_lesson} {open} handover={Rc::clone(handover)} /> }
 }
 
 #[component]
@@ -37,13 +39,14 @@ fn Copies(props: &Props) -> Html {
     let refusal = use_state(String::new);
     let redraw = use_force_update();
     let editor_address = address_of(&props.slug);
-    let handover = props.handover;
+    let handover = &props.handover;
     let start = |id, text, request: fn() -> Request| {
         let editor_address = editor_address.clone();
+        let handover = Rc::clone(handover);
         button_of("btn", text)
             .id(id)
             .on_click(Callback::from(move |_| {
-                go_with(handover, &editor_address, request())
+                go_with(&handover, &editor_address, request())
             }))
     };
     let on_deleted = {
@@ -71,7 +74,7 @@ fn Copies(props: &Props) -> Html {
         .chain(
             stories
                 .into_iter()
-                .map(|story| legacy_story_row(story, &editor_address, handover)),
+                .map(|story| legacy_story_row(story, &editor_address, Rc::clone(handover))),
         )
         .collect();
     let text = if rows.is_empty() {
@@ -79,7 +82,8 @@ fn Copies(props: &Props) -> Html {
     } else {
         "These are saved in this browser, and are included in its backups."
     };
-    let refuse = refusal.setter();
+    let on_refused = refusal.setter();
+    let handover = Rc::clone(handover);
     let on_pick = Callback::from(move |event: Event| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
         let list = field.files().into_iter();
@@ -88,8 +92,9 @@ fn Copies(props: &Props) -> Html {
             .collect();
         // So that the same file can be picked again.
         field.set_value("");
-        let refuse = refuse.clone();
-        files::open(picked, handover, Callback::from(move |why| refuse.set(why)));
+        let on_refused = on_refused.clone();
+        let refuse = Callback::from(move |why| on_refused.set(why));
+        files::open(picked, Rc::clone(&handover), refuse);
     });
     let picker = el("input")
         .id("open-edits")
@@ -200,7 +205,7 @@ fn row(saved: &Saved, edits: &Edits, status: RowStatus, on_deleted: &Callback<St
 }
 
 /// A story that an earlier release saved. It stays as it is, and opens as a new one.
-fn legacy_story_row(story: Story, editor_address: &str, handover: &'static Handover) -> El {
+fn legacy_story_row(story: Story, editor_address: &str, handover: Rc<Handover>) -> El {
     let title = if story.title.is_empty() {
         "Untitled story"
     } else {
@@ -212,6 +217,6 @@ fn legacy_story_row(story: Story, editor_address: &str, handover: &'static Hando
     );
     let editor_address = editor_address.to_owned();
     line.child(button_of("btn", "Open").on_click(Callback::from(move |_| {
-        go_with(handover, &editor_address, Request::Story(story.clone()))
+        go_with(&handover, &editor_address, Request::Story(story.clone()))
     })))
 }

@@ -1,5 +1,7 @@
 //! Opening a file of edits, or a story's lesson folder, in the editor.
 
+use std::rc::Rc;
+
 use faultline_edits::{Edits, MAX_FILE_BYTES};
 use faultline_run::format::text::decode;
 use faultline_sharing::Address;
@@ -18,7 +20,7 @@ use crate::content::{LessonEntry, course, systems};
 const MAX_BYTES: usize = 16 * MAX_FILE_BYTES;
 
 /// Goes to the editor of the lesson that the files belong to, or says why not.
-pub fn open(files: Vec<File>, handover: &'static Handover, refuse: Callback<String>) {
+pub fn open(files: Vec<File>, handover: Rc<Handover>, refuse: Callback<String>) {
     spawn_local(async move {
         let Some(name) = files.first().map(File::name) else {
             return;
@@ -30,7 +32,7 @@ pub fn open(files: Vec<File>, handover: &'static Handover, refuse: Callback<Stri
             edits(&files[0]).await
         };
         match outcome {
-            Ok((slug, request)) => go_with(handover, &address_of(&slug), request),
+            Ok((slug, request)) => go_with(&handover, &address_of(&slug), request),
             Err(why) => refuse.emit(format!("Could not open {name}: {why}.")),
         }
     });

@@ -392,7 +392,7 @@ impl Open {
                 Dialog::Copies => (
                     "copies-dialog",
                     "Your copies and stories",
-                    copies::content(self, site.handover),
+                    copies::content(self, &site.handover),
                 ),
             };
             html! { <crate::app::dialog::Dialog {id} {title} {content} {on_close} /> }

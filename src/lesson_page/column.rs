@@ -1,5 +1,7 @@
 //! The column beside the stage, which holds the tools or a text. On a narrow screen it is a sheet.
 
+use std::rc::Rc;
+
 use faultline_page::Message;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -82,8 +84,8 @@ impl PageView<'_> {
             revisable: self.state.revisable_setting(),
             questions: self.questions(),
             is_lesson: !self.state.content().is_playground(),
-            handover: self.site.handover,
-            code_state: self.site.code_state,
+            handover: Rc::clone(&self.site.handover),
+            code_state: Rc::clone(&self.site.code_state),
         };
         let content = Callback::from(move |tools: &'static Tools| (tools.panel)(&props));
         html! { <Part<Tools> {content} /> }

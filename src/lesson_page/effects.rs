@@ -1,5 +1,7 @@
 //! Performing the state machine's effects in the browser.
 
+use std::rc::Rc;
+
 use faultline_page::goal::GoalMessage;
 use faultline_page::{Control, Effect, Message, Region, Timer, address_of};
 use faultline_session::Session;
@@ -69,7 +71,7 @@ impl LessonPage {
 
     fn perform(&mut self, ctx: &Context<Self>, lesson: &OpenLesson, effect: Effect) {
         let site = &ctx.props().site;
-        let code_state = site.code_state;
+        let code_state = Rc::clone(&site.code_state);
         let page = ctx.link().clone();
         let slug = lesson.state.borrow().lesson().slug.clone();
         match effect {
@@ -140,15 +142,15 @@ impl LessonPage {
             },
             Effect::Debug(evidence) => {
                 if let Some(tools) = self.code_tools {
-                    (tools.debug)(code_state, *evidence);
+                    (tools.debug)(&code_state, *evidence);
                 }
             }
             Effect::RunEditor => match self.code_tools {
-                Some(tools) => (tools.run)(code_state),
+                Some(tools) => (tools.run)(&code_state),
                 // The tools have not loaded yet, because no program has needed recording.
                 None => spawn_local(async move {
                     if let Ok(tools) = CodeTools::load().await {
-                        (tools.run)(code_state);
+                        (tools.run)(&code_state);
                     }
                 }),
             },

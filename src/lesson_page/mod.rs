@@ -498,7 +498,7 @@ impl LessonPage {
         let ((lesson, extras), session, expected) = run;
         let Props { site, address, .. } = ctx.props();
         let (guest, draw) = guest.map(|guest| (guest.activity, guest.draw)).unzip();
-        let following = journey::of(&site.progress, site.chosen_path).following(&lesson.0);
+        let following = journey::of(&site.progress, &site.chosen_path).following(&lesson.0);
         let opening = Opening {
             lesson: Rc::clone(&lesson.0),
             extras,

@@ -1,5 +1,7 @@
 //! The editor beside the stage, and the notice on the stage while its run is being recorded.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::tools::CodeTools;
@@ -22,14 +24,14 @@ impl PageView<'_> {
             Layout::Beside { expands }
         };
         let case = state.test_case();
-        let code_state = self.site.code_state;
+        let code_state = Rc::clone(&self.site.code_state);
         let content = Callback::from(move |tools: &'static CodeTools| {
             (tools.code)(code::Props {
                 workspace: workspace.clone(),
                 lesson: lesson.clone(),
                 layout,
                 case: case.clone(),
-                code_state,
+                code_state: Rc::clone(&code_state),
             })
         });
         let class = if state.is_coding() {

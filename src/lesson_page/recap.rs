@@ -37,7 +37,7 @@ use pages::Pages;
 pub struct Props {
     lesson: LessonRef,
     progress: Rc<Progress>,
-    chosen_path: &'static ChosenPath,
+    chosen_path: Rc<ChosenPath>,
     /// Set if the learner has finished only the lesson's main part, and its optional "Go deeper"
     /// steps are still ahead.
     main_part: Option<MainPart>,
@@ -54,7 +54,7 @@ impl PageView<'_> {
         Props {
             lesson: self.lesson(),
             progress: Rc::clone(&self.site.progress),
-            chosen_path: self.site.chosen_path,
+            chosen_path: Rc::clone(&self.site.chosen_path),
             main_part: self.state.ended_part(),
             theme: self.site.theme,
             on_deeper: self.presses(Press::Deeper),
@@ -166,7 +166,7 @@ fn Ending(props: &Props) -> Html {
     });
     let outline = outline();
     let end = outline.lesson(&lesson.0.slug).map(|outline| Completion {
-        journey: journey::of(&props.progress, props.chosen_path),
+        journey: journey::of(&props.progress, &props.chosen_path),
         lesson: &lesson.0,
         outline,
         main_part,
@@ -279,7 +279,7 @@ type Next = (El, Option<El>);
 /// suggestion beyond the path.
 fn next_for_learner(props: &Props) -> Next {
     let lesson = &props.lesson.0;
-    let journey = journey::of(&props.progress, props.chosen_path);
+    let journey = journey::of(&props.progress, &props.chosen_path);
     let Some(path) = journey.path_through(lesson) else {
         return next_in_order(props);
     };
@@ -288,7 +288,7 @@ fn next_for_learner(props: &Props) -> Next {
             .class("muted")
             .text(format!("Up next: {}", next.0.summary));
         return (
-            next_path::link(&journey, props.chosen_path, next),
+            next_path::link(&journey, &props.chosen_path, next),
             Some(about),
         );
     }
@@ -304,7 +304,7 @@ fn next_for_learner(props: &Props) -> Next {
 /// The lesson that follows on the path or in the course, whether or not it is finished.
 fn next_in_order(props: &Props) -> Next {
     let lesson = &props.lesson;
-    let journey = journey::of(&props.progress, props.chosen_path);
+    let journey = journey::of(&props.progress, &props.chosen_path);
     let (next, other, home) = match journey.path_through(&lesson.0) {
         Some(_) => (
             journey.following(&lesson.0).map(LessonEntry),

@@ -1,5 +1,7 @@
 //! Where sweeps appear on a lesson's page: on the stage at some steps, and in *Plot a sweep*.
 
+use std::rc::Rc;
+
 use faultline_page::Message;
 use faultline_page::state::{Modal, Placement};
 use yew::prelude::*;
@@ -13,21 +15,26 @@ impl PageView<'_> {
     pub(super) fn sweep(&self) -> Html {
         let workspace = self.workspace.clone();
         let is_embedded = self.state.content().placement() == Placement::Embedded;
-        let handover = self.site.handover;
+        let handover = Rc::clone(&self.site.handover);
         let staged_chart = self.component.staged_chart.clone();
         let on_edit = (!is_embedded).then(|| self.opens_what_if());
         let content = Callback::from(move |sweeps: &'static Sweeps| {
-            (sweeps.step)(&workspace, handover, staged_chart.clone(), on_edit.clone())
+            (sweeps.step)(
+                &workspace,
+                Rc::clone(&handover),
+                staged_chart.clone(),
+                on_edit.clone(),
+            )
         });
         html! { <Part<Sweeps> {content} /> }
     }
 
     pub(super) fn what_if(&self) -> Html {
         let workspace = self.workspace.clone();
-        let handover = self.site.handover;
+        let handover = Rc::clone(&self.site.handover);
         let is_of_step = self.state.shows_sweep();
         let content = Callback::from(move |sweeps: &'static Sweeps| {
-            (sweeps.what_if)(&workspace, handover, is_of_step)
+            (sweeps.what_if)(&workspace, Rc::clone(&handover), is_of_step)
         });
         html! { <Part<Sweeps> {content} /> }
     }

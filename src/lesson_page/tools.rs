@@ -57,9 +57,9 @@ pub struct PanelProps {
     /// Whether the run belongs to a step, and may hold the events of later ones.
     pub is_lesson: bool,
     /// Holds the terminal while its panel is closed, and passes it to the next lesson.
-    pub handover: &'static Handover,
+    pub handover: Rc<Handover>,
     /// The state that outlives the code editor.
-    pub code_state: &'static CodeState,
+    pub code_state: Rc<CodeState>,
 }
 
 /// Properties of a dialog.
@@ -109,7 +109,7 @@ pub struct Tools {
     /// Loads the code for class votes.
     pub voting: fn(Callback<Message>) -> vote::browser::Loading,
     /// Opens a run file, or says why not.
-    pub open: fn(File, &'static Handover, Callback<String>),
+    pub open: fn(File, Rc<Handover>, Callback<String>),
     /// A program's version history, with what to call on restoring and on closing.
     pub history: fn(String, Callback<String>, Callback<()>) -> Html,
 }
@@ -153,7 +153,7 @@ pub struct CodeTools {
     /// The editor.
     pub code: fn(code::Props) -> Html,
     /// Records a run that has a program.
-    pub record: fn(&Workspace, &'static CodeState),
+    pub record: fn(&Workspace, Rc<CodeState>),
     /// Runs the editor's text.
     pub run: fn(&CodeState),
     /// Renders the status of a protocol's stage while it waits.
@@ -204,9 +204,9 @@ fn panel(props: &PanelProps) -> Html {
             workspace: workspace.clone(),
             lesson: props.lesson.clone(),
             layout: code::Layout::Column,
-            code_state: props.code_state,
+            code_state: Rc::clone(&props.code_state),
         }),
-        Panel::Terminal => console::content(workspace, props.handover),
+        Panel::Terminal => console::content(workspace, Rc::clone(&props.handover)),
         Panel::Why => text::why(&props.lesson, props.step),
         Panel::Words => text::in_words(workspace),
     }
@@ -221,7 +221,7 @@ fn modal(props: &ModalProps) -> Html {
             stage: props.stage.clone(),
             staged_chart: props.staged_chart.clone(),
             state: props.state.clone(),
-            handover: props.site.handover,
+            handover: Rc::clone(&props.site.handover),
         }),
         Modal::Backup => progress_dialog::content(&props.site, false),
         Modal::Help => text::help(),

@@ -45,7 +45,7 @@ pub struct Props {
     pub theme: &'static Theme,
     /// Used when a point is clicked, to pass a "Back to the chart" notice to the page that opens
     /// that point's run.
-    pub handover: &'static Handover,
+    pub handover: Rc<Handover>,
     /// The URL fragment for "Back to the chart" in a point's run; `None` uses the current one.
     #[prop_or_default]
     pub home: Option<String>,

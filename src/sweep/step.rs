@@ -20,7 +20,7 @@ use crate::workspace::intent::Workspace;
 /// The step's chart, shown in place of the stage. `on_edit` is `None` only on an embedded stage.
 pub fn content(
     workspace: &Workspace,
-    handover: &'static Handover,
+    handover: Rc<Handover>,
     staged_chart: StagedChart,
     on_edit: Option<Callback<()>>,
 ) -> Html {
@@ -39,7 +39,7 @@ pub fn content(
             <Figure
                 {sweep}
                 {theme}
-                {handover}
+                handover={Rc::clone(&handover)}
                 staged_chart={Some(staged_chart.clone())}
                 home={home.clone()}
                 marks={marks.clone()}

@@ -30,11 +30,12 @@ const FIELDS: [(Field, &str, &str); 7] = [
 const VALUES_HELP: &str = "Values are a list, such as 1, 2, 5, or a range with a step, such as 10..50:10. \
      Each seed repeats the runs with other random choices.";
 
-pub fn content(workspace: &Workspace, handover: &'static Handover, starts_from_step: bool) -> Html {
+pub fn content(workspace: &Workspace, handover: Rc<Handover>, starts_from_step: bool) -> Html {
     let form_workspace = workspace.clone();
-    let content = Callback::from(
-        move |first: Option<CheckedSweep>| html! { <WhatIf workspace={form_workspace.clone()} {handover} {first} /> },
-    );
+    let content = Callback::from(move |first: Option<CheckedSweep>| {
+        let handover = Rc::clone(&handover);
+        html! { <WhatIf workspace={form_workspace.clone()} {handover} {first} /> }
+    });
     if starts_from_step {
         let content = content.reform(Some);
         html! { <WithStepSweep workspace={workspace.clone()} {content} /> }
@@ -46,7 +47,7 @@ pub fn content(workspace: &Workspace, handover: &'static Handover, starts_from_s
 #[derive(PartialEq, Properties)]
 struct Props {
     workspace: Workspace,
-    handover: &'static Handover,
+    handover: Rc<Handover>,
     first: Option<CheckedSweep>,
 }
 
@@ -144,7 +145,7 @@ impl Component for WhatIf {
                 .text(format!("{} {VALUES_HELP}", self.form.help())),
         };
         let theme = ctx.props().workspace.theme;
-        let handover = ctx.props().handover;
+        let handover = Rc::clone(&ctx.props().handover);
         let on_better_metric = ctx.link().callback(Msg::Suggest);
         el("div")
             .class("what-if")

@@ -24,6 +24,8 @@ mod unrun;
 mod waiting;
 pub mod wire;
 
+use std::rc::Rc;
+
 use faultline_page::program;
 use faultline_page::program::case::{Evidence, TestCase};
 use faultline_page::program::origin::Origin;
@@ -102,12 +104,12 @@ pub struct Props {
     /// The test case whose run is on the stage, if any.
     pub case: Option<TestCase>,
     /// The state that outlives the editor.
-    pub code_state: &'static CodeState,
+    pub code_state: Rc<CodeState>,
 }
 
 /// The editor with its buttons.
 struct Code {
-    code_state: &'static CodeState,
+    code_state: Rc<CodeState>,
     file: File,
     /// Whether an exercise's editor is showing `protocol.py` instead of the learner's text.
     reads_protocol: bool,
@@ -220,7 +222,7 @@ impl Component for Code {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
-        let code_state = ctx.props().code_state;
+        let code_state = Rc::clone(&ctx.props().code_state);
         let engine_status = engine::watch(link.callback(Msg::EngineStatus));
         code_state.on_outcome(link.callback(|()| Msg::RunEnded));
         code_state.on_run(link.callback(|()| Msg::Run));

@@ -1,5 +1,7 @@
 //! *Terminal*: a terminal for the run.
 
+use std::rc::Rc;
+
 use faultline_reader::console::{Completion, Console, Entry};
 use faultline_session::{MAX_END, Session};
 use faultline_sharing::Address;
@@ -26,14 +28,14 @@ pub enum Owner {
 }
 
 /// The panel's content.
-pub fn content(workspace: &Workspace, handover: &'static Handover) -> Html {
+pub fn content(workspace: &Workspace, handover: Rc<Handover>) -> Html {
     html! { <Content workspace={workspace.clone()} {handover} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     workspace: Workspace,
-    handover: &'static Handover,
+    handover: Rc<Handover>,
 }
 
 enum Msg {
@@ -222,7 +224,7 @@ impl Content {
         }
         let last = self.console.entries().last();
         if let Some(slug) = last.and_then(|entry| entry.lesson.clone()) {
-            let handover = ctx.props().handover;
+            let handover = &ctx.props().handover;
             let console = std::mem::take(&mut self.console);
             handover.terminal.set(Some((Owner::NextPage, console)));
             self.is_leaving = true;

@@ -66,7 +66,7 @@ pub struct Props {
     /// The lesson's state, from which the editor starts.
     pub state: StateReader,
     /// Passes a captured moment or an opened file to the next page.
-    pub handover: &'static Handover,
+    pub handover: Rc<Handover>,
 }
 
 /// A file that can be saved.
@@ -344,7 +344,7 @@ impl Component for Share {
             Msg::Open(None) => return false,
             Msg::Open(Some(file)) => {
                 let last_result = link.callback(|why| Msg::Finished(Err(why)));
-                open(file, ctx.props().handover, last_result);
+                open(file, Rc::clone(&ctx.props().handover), last_result);
                 return false;
             }
         }
@@ -411,8 +411,8 @@ fn editor_buttons(props: &Props) -> El {
         )
     };
     let state = props.state.clone();
-    let handover = props.handover;
-    let add_moment = Callback::from(move |_| editor::add_moment(&state, handover));
+    let handover = Rc::clone(&props.handover);
+    let add_moment = Callback::from(move |_| editor::add_moment(&state, &handover));
     let state = props.state.clone();
     let edit = Callback::from(move |_| {
         if let Some(address) = state.read(editor::address_for) {

@@ -47,7 +47,7 @@ pub fn Topics(Props { site }: &Props) -> Html {
         .children(topics.iter().map(topic))
         .child(mix(&choosing::mix(
             topics,
-            &journey::of(&site.progress, site.chosen_path),
+            &journey::of(&site.progress, &site.chosen_path),
         )));
     page("practice", LEDE).child(cards).into()
 }

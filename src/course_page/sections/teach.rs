@@ -1,5 +1,7 @@
 //! The page for instructors: presenting, rooms, editing, teaching plans and publishing.
 
+use std::rc::Rc;
+
 use faultline_curriculum::roadmap::Path;
 use faultline_curriculum::{Lesson, Track};
 use faultline_sharing::Address;
@@ -75,7 +77,7 @@ fn actions(site: &Site, lesson: &Lesson) -> El {
         dom::enter_full_screen();
         on_present.emit(true);
     }));
-    let handover = site.handover;
+    let handover = Rc::clone(&site.handover);
     let host = button("host-room", &address, "Open a room")
         .on_click(in_this_tab(move || handover.opens_room.set(true)));
     let join = button("join-room", "join/", "Join a room");

@@ -225,7 +225,7 @@ async fn draw(
         let topic = topic(lesson)?;
         Ok::<_, DrawError>((topic, topic.kind(id).ok_or(DrawError::Unknown)?))
     };
-    let finished = choosing::mix(topics, &journey::of(&site.progress, site.chosen_path));
+    let finished = choosing::mix(topics, &journey::of(&site.progress, &site.chosen_path));
     // Ignore an empty mix, as when a learner who has finished nothing opens somebody else's link.
     let mix_if =
         |is_mixed: bool| Some(finished.clone()).filter(|mix| is_mixed && !mix.topics().is_empty());

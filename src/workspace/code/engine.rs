@@ -183,8 +183,7 @@ pub fn watch(callback: Callback<EngineStatus>) -> EngineStatus {
     })
 }
 
-/// Like [`watch`], for a protocol's stage. Loads the engine, because any change to the run needs
-/// it.
+/// Like [`watch`], for a protocol's stage, where any change to the run needs the engine.
 pub fn preload_and_watch_stage(callback: Callback<EngineStatus>) -> EngineStatus {
     CLIENT.with_borrow_mut(Client::preload);
     watch_stage(callback)

@@ -1,6 +1,8 @@
 //! The page's side of the Tests tab. `editor/tests.js` runs the suite and draws its results, so that
 //! a first visit loads none of that.
 
+use std::rc::Rc;
+
 use faultline_page::program::case::TestCase;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
@@ -53,7 +55,7 @@ impl Code {
         let workspace = ctx.props().workspace.clone();
         let lesson = ctx.props().lesson.clone();
         let link = ctx.link().clone();
-        let code_state = self.code_state;
+        let code_state = Rc::clone(&self.code_state);
         spawn_local(async move {
             let failure = field(&test, "failure");
             let Ok(Some(run)) = content::run_in(&text(&failure, "link"), &lesson.0).await else {

@@ -1,6 +1,7 @@
 //! Having a run recorded, and playing or undoing it when the outcome arrives.
 
 use std::cell::Cell;
+use std::rc::Rc;
 
 use faultline_curriculum::Course;
 use faultline_run::slip::with_stop;
@@ -27,7 +28,7 @@ thread_local! {
 
 /// Has the engine record the run if necessary, and then plays it. A run that fails is played up to
 /// its error if possible; otherwise the change that caused it is undone.
-pub fn record(workspace: &Workspace, code_state: &'static CodeState) {
+pub fn record(workspace: &Workspace, code_state: Rc<CodeState>) {
     let player = &workspace.player;
     engine::follow(player.read(Session::opens_at).as_nanos());
     let Some(recording) = player.read(Session::wanted_recording) else {
@@ -48,7 +49,7 @@ pub fn record(workspace: &Workspace, code_state: &'static CodeState) {
             // The run has changed since, and has a recording of its own.
             return;
         }
-        finish(&player, code_state, &on_intent, outcome);
+        finish(&player, &code_state, &on_intent, outcome);
     });
     engine::record(recording, notify);
     if IS_FIRST.replace(false)

@@ -2,6 +2,7 @@
 //! errors are reported.
 
 use std::error::Error;
+use std::rc::Rc;
 
 use faultline_exports::MAX_FILE_BYTES;
 use faultline_page::link::{FINGERPRINTS_SINCE, predates_fingerprints};
@@ -22,14 +23,14 @@ use crate::lesson_page::{node_test, studio};
 const HEAD_BYTES: i32 = 1 << 18;
 
 /// Reads a file and goes to the run in it, or hands it to the page that can read it; says why not.
-pub fn open(file: File, handover: &'static Handover, refuse: Callback<String>) {
+pub fn open(file: File, handover: Rc<Handover>, refuse: Callback<String>) {
     spawn_local(async move {
-        match read(&file, handover).await {
+        match read(&file, &handover).await {
             Ok(address) => dom::go(&address.to_string()),
             Err(_) if is_for_editor(&file).await => {
                 crate::editor::open_file(file, handover, refuse).await
             }
-            Err(_) if is_design(&file).await => studio::open_file(file, handover),
+            Err(_) if is_design(&file).await => studio::open_file(file, &handover),
             Err(_) if is_for_tester(&file).await => hand_to_tester(&file),
             Err(_) if is_history(&file).await => {
                 // static/history/page.js picks the file up from this property.

@@ -651,7 +651,7 @@ impl Code {
             return;
         }
         if !self.file.is_protocol {
-            self.code_state.note_attempt(&self.text);
+            self.code_state.note_attempt(&lesson.0.slug, &self.text);
         }
         self.awaits_run = true;
         if with_tests {

@@ -1,7 +1,7 @@
 //! The reader's last run and its outcome. This state outlives the editor, which may be closed and
 //! reopened.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
 use faultline_page::program::case::Evidence;
 use faultline_run::designs::Design;
@@ -60,7 +60,8 @@ pub struct CodeState {
     on_outcome: RefCell<Callback<()>>,
     on_run: RefCell<Callback<()>>,
     on_debug: RefCell<Callback<Evidence>>,
-    has_attempted: Cell<bool>,
+    /// The slugs of the lessons in which the reader has run a program of their own.
+    attempted_lessons: RefCell<Vec<String>>,
     /// The program that the reader asked to run.
     attempted_code: RefCell<String>,
     /// The program that was running when the editor last checked.
@@ -141,9 +142,11 @@ impl CodeState {
         debug.emit(evidence);
     }
 
-    /// Records that the reader has run a program of their own.
-    pub fn note_attempt(&self, text: &str) {
-        self.has_attempted.set(true);
+    /// Records that the reader has run a program of their own in a lesson.
+    pub fn note_attempt(&self, slug: &str, text: &str) {
+        if !self.has_attempted(slug) {
+            self.attempted_lessons.borrow_mut().push(slug.to_owned());
+        }
         self.stand_in.take();
         self.attempted_code.replace(text.to_owned());
     }
@@ -153,9 +156,10 @@ impl CodeState {
         self.attempted_code.take() == text
     }
 
-    /// Whether the reader has run a program of their own.
-    pub fn has_attempted(&self) -> bool {
-        self.has_attempted.get()
+    /// Whether the reader has run a program of their own in this lesson.
+    pub fn has_attempted(&self, slug: &str) -> bool {
+        let slugs = self.attempted_lessons.borrow();
+        slugs.iter().any(|attempted| attempted == slug)
     }
 
     /// Stores a text that failed, for the next editor to open with.

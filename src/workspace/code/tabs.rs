@@ -161,7 +161,8 @@ impl Code {
         // The debugger can add the node and time to each line of output, but has to trace the run
         // for that. In a layout without tabs, skip it until the learner has run a program of their
         // own.
-        let is_traced = shown == OUTPUT && (has_tabs || self.code_state.has_attempted());
+        let has_attempted = self.code_state.has_attempted(&ctx.props().lesson.0.slug);
+        let is_traced = shown == OUTPUT && (has_tabs || has_attempted);
         let traced = (is_traced && (has_locals || !self.last.printed.is_empty()))
             .then(|| debugger_part("output"));
         let output = panel(ALL[2])

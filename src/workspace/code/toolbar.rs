@@ -43,13 +43,15 @@ impl Code {
         let reset = button("code-reset", "Reset", title, || Msg::Reset);
         let code = lesson.0.code.as_ref().filter(|_| !self.file.is_protocol);
         let solution = code.filter(|code| !code.solution.is_empty()).map(|_| {
-            let title = if self.code_state.has_attempted() {
-"Show a working solution. Your version is kept in the history, and your progress will say that you viewed it"
-} else {
-"Run your own attempt first"
-};
+            let has_attempted = self.code_state.has_attempted(&lesson.0.slug);
+            let title = if has_attempted {
+                "Show a working solution. Your version is kept in the history, and your progress \
+                 will say that you viewed it"
+            } else {
+                "Run your own attempt first"
+            };
             button("code-solution", "Solution", title, || Msg::Solution)
-                .flag("disabled", !self.code_state.has_attempted())
+                .flag("disabled", !has_attempted)
         });
         let files = [
             tool("code-open", OPEN, "Open a .py file", || Msg::Open),

@@ -279,6 +279,11 @@ async fn a_graders_link_keeps_its_programs_error_in_view(page: &Page) -> Result<
 
 /// The page has been reloaded since the solution was viewed, so that fact must come from the
 /// storage.
+async fn another_lessons_solution_needs_its_own_attempt(page: &Page) -> Result<()> {
+    route::to_lesson(page, "#/32-unique-ids?step=forgot").await?;
+    page.wait_for("#code-solution:disabled").await.map(drop)
+}
+
 async fn the_home_page_knows_that_the_solution_was_viewed(page: &Page) -> Result<()> {
     route::go(page, "#/").await?;
     until_tile_says(page, ", solution viewed").await?;
@@ -303,6 +308,9 @@ async fn a_graders_link_is_explained_and_neither_stopping_nor_viewing_solves_it(
         a_viewed_solution_is_not_solving(page)
             .await
             .context("viewing the solution")?;
+        another_lessons_solution_needs_its_own_attempt(page)
+            .await
+            .context("another lesson's solution")?;
         a_graders_link_keeps_its_programs_error_in_view(page)
             .await
             .context("a grader's link to an error")?;

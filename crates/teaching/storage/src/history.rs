@@ -175,17 +175,26 @@ pub(crate) fn hash(text: &str) -> u64 {
 /// removed.
 ///
 /// # Errors
-/// Removing autosaves would not free enough space.
+/// Removing autosaves would not free enough space. They are then kept.
 pub fn save(store: &dyn Store, key: &str, text: &str) -> Result<(), Full> {
     if store.set(key, text).is_ok() {
         return Ok(());
     }
     let mut bytes_needed = key.len() + text.len();
-    for (old, version) in stored(store, KEY_PREFIX) {
-        if version.kind == Kind::Autosave && old != key && bytes_needed > 0 {
+    let mut evicted = Vec::new();
+    for (old_key, version) in stored(store, KEY_PREFIX) {
+        if version.kind == Kind::Autosave && old_key != key && bytes_needed > 0 {
             bytes_needed = bytes_needed.saturating_sub(version.code.chars().count());
-            store.remove(&old);
+            store.remove(&old_key);
+            evicted.push((old_key, version));
         }
     }
-    store.set(key, text)
+    let result = store.set(key, text);
+    // A store does not report its free space, so only trying shows whether the eviction helped.
+    if result.is_err() {
+        for (old_key, version) in evicted {
+            store.set(&old_key, &version.to_string())?;
+        }
+    }
+    result
 }

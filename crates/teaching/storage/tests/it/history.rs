@@ -98,13 +98,19 @@ fn a_full_store_gives_up_only_autosaves() {
         text.push('#');
         draft.edit(&store, hour * 3_600_000, &text).unwrap();
     }
-    assert!((4..10).contains(&store.programs("l").len()));
+    let programs = store.programs("l");
+    assert!((4..10).contains(&programs.len()));
     assert_eq!(
         draft.edit(&store, 50 * 3_600_000, &text.repeat(20)),
         Err(Full)
     );
     assert_eq!(latest(&store, "l"), text);
-    assert!(store.programs("l").contains(&LEARNER_PROGRAM.to_owned()));
+    assert!(programs.contains(&LEARNER_PROGRAM.to_owned()));
+    assert_eq!(
+        store.programs("l"),
+        programs,
+        "the failed save lost versions"
+    );
 }
 
 proptest! {

@@ -94,7 +94,7 @@ impl Component for LiveDemo {
             }
             Msg::Answerer(answerer) => self.answerer = self.answerer.or(answerer),
             Msg::Press => self.make_move(ctx, tour::LiveDemo::press),
-            Msg::Intent(Intent::Offer(selected, _)) => {
+            Msg::Intent(Intent::OpenFaultMenu(selected, _)) => {
                 if let Selection::Node(name) = selected.what {
                     self.make_move(ctx, |state| state.click(&name));
                 }

@@ -275,7 +275,7 @@ fn activate(shared: &Shared, pane: usize, spot: &TargetId, label: &str, opens_me
             Intent::Set(name.to_owned(), value.to_owned())
         }
         (_, Some(what)) => match anchor.filter(|_| opens_menu) {
-            Some(anchor) => Intent::Offer(Selected { pane, what }, anchor),
+            Some(anchor) => Intent::OpenFaultMenu(Selected { pane, what }, anchor),
             None => Intent::Select(Selected { pane, what }),
         },
         (_, None) => Intent::Say(label.to_owned()),

@@ -106,8 +106,9 @@ fn cargo_test_shares_its_crates_with_the_other_tests_with_or_without_a_package()
         let found = differences(&builds(&selection, true), &tests, matters);
         assert!(
             found.is_empty(),
-            "for `cargo test {selection}`, ask for ours among the package's dev-dependencies, and \
-             for the others in crates/workspace-hack: {found:#?}"
+            "for `cargo test {selection}`, enable the missing features of Faultline's crates in \
+             the package's dev-dependencies, and those of third-party crates in \
+             crates/workspace-hack: {found:#?}"
         );
     }
 }

@@ -201,7 +201,7 @@ fn revert_failed_run(
             player.read(|session| {
                 code_state.note_stand_in(session.step_index(), session.code().to_owned())
             });
-            on_intent.emit(Intent::StandIn);
+            on_intent.emit(Intent::LinkedProgramReplaced);
         }
     }
     report_failure(on_intent, message);

@@ -19,7 +19,7 @@ pub use faultline_input::text;
 use faultline_runtime::design::DESIGN;
 use faultline_runtime::{SystemInfo, Values};
 
-use crate::run::{Run, over, sets_design};
+use crate::run::{Run, sets_design, with_overrides};
 
 /// The contents of a link or a run file.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -49,7 +49,7 @@ impl Run {
             // example design cannot affect the run.
             if let Some(design) = values.design() {
                 let text = (DESIGN.to_owned(), design.text.clone());
-                return over(&[text], &values.overrides());
+                return with_overrides(&[text], &values.overrides());
             }
             values
                 .iter()
@@ -80,10 +80,10 @@ impl Run {
         // parameter that is spelled out overrides the pane's presets.
         let shared = parse(&run.params)?;
         for pane in &mut run.panes {
-            let pane_values = parse(&over(&self.params, &pane.set))?;
+            let pane_values = parse(&with_overrides(&self.params, &pane.set))?;
             pane.set = pane_values.differences_from(&shared);
             if pane_values.design().is_some() && sets_design(&pane.set) {
-                pane.set = over(&pane.set, &list_params(&pane_values));
+                pane.set = with_overrides(&pane.set, &list_params(&pane_values));
             }
         }
         Some(run)

@@ -170,10 +170,10 @@ impl Run {
             Panes::Only(index) => self.panes.get_mut(index),
         };
         if let Some(pane) = pane {
-            pane.set = over(&pane.set, params);
+            pane.set = with_overrides(&pane.set, params);
             return;
         }
-        self.params = over(&self.params, params);
+        self.params = with_overrides(&self.params, params);
         let is_set = |name: &str| params.iter().any(|(other, _)| other == name);
         for pane in &mut self.panes {
             pane.set.retain(|(name, _)| !is_set(name));
@@ -222,7 +222,10 @@ fn drop_replaced_settings(params: &mut Vec<(String, String)>, set: &[(String, St
 }
 
 /// Merges `set` into `params`, overriding values of the same name and appending the rest.
-pub fn over(params: &[(String, String)], set: &[(String, String)]) -> Vec<(String, String)> {
+pub fn with_overrides(
+    params: &[(String, String)],
+    set: &[(String, String)],
+) -> Vec<(String, String)> {
     let mut all = params.to_vec();
     drop_replaced_settings(&mut all, set);
     for (name, value) in set {
@@ -232,4 +235,9 @@ pub fn over(params: &[(String, String)], set: &[(String, String)]) -> Vec<(Strin
         }
     }
     all
+}
+
+/// An alias of [`with_overrides`], kept because it is part of the released API.
+pub fn over(params: &[(String, String)], set: &[(String, String)]) -> Vec<(String, String)> {
+    with_overrides(params, set)
 }

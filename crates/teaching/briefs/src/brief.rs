@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_design::Design;
 use faultline_goals::{Goal, Line, Mark};
-use faultline_run::{Run, over};
+use faultline_run::{Run, with_overrides};
 use faultline_runtime::design::DESIGN;
 use faultline_studio::{INFO, design_of};
 
@@ -30,7 +30,7 @@ pub fn design_in(run: &Run) -> Result<Design, String> {
 
 /// The parameters of a run's first pane.
 pub(crate) fn params_of(run: &Run) -> Vec<(String, String)> {
-    over(
+    with_overrides(
         &run.params,
         run.panes.first().map_or(&[][..], |pane| &pane.set),
     )

@@ -2,7 +2,7 @@
 //! studio.
 
 use faultline_design::Design;
-use faultline_run::{Run, over};
+use faultline_run::{Run, with_overrides};
 use faultline_runtime::design::DESIGN;
 use faultline_studio::{INFO, design_of};
 
@@ -53,7 +53,7 @@ fn params_by_pane(run: &Run) -> Vec<Params> {
         [] => vec![run.params.clone()],
         panes => panes
             .iter()
-            .map(|pane| over(&run.params, &pane.set))
+            .map(|pane| with_overrides(&run.params, &pane.set))
             .collect(),
     }
 }

@@ -1,6 +1,6 @@
 //! Separates a learner's moves from the rest of a run, and replays them one by one.
 
-use faultline_run::{Run, TimedCommand, over};
+use faultline_run::{Run, TimedCommand, with_overrides};
 use faultline_sim::Time;
 use faultline_systems::{Lab, PlacedCommand};
 
@@ -28,7 +28,7 @@ pub fn moves_in(session: &dyn GoalSession, start: &Run) -> Result<Vec<PlacedComm
     }
     let pane_params = start.panes.first().map_or(&[][..], |pane| &pane.set);
     let values = system
-        .values(&over(&start.params, pane_params))
+        .values(&with_overrides(&start.params, pane_params))
         .map_err(|why| why.to_string())?;
     let mut names = values.specs().iter().map(|spec| spec.name);
     if let Some(name) = names.find(|name| values.get(name) != lab.values().get(name)) {

@@ -7,7 +7,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use faultline_run::placing::place_on;
-use faultline_run::{Run, over};
+use faultline_run::{Run, with_overrides};
 use faultline_sim::{Purpose, Stream};
 use faultline_systems::Lab;
 use serde::{Deserialize, Serialize};
@@ -177,7 +177,7 @@ impl Goal {
 fn lab_of(session: &dyn GoalSession, run: &Run) -> Result<Lab, String> {
     let system = session.system();
     let pane_params = run.panes.first().map_or(&[][..], |pane| &pane.set);
-    let values = system.values(&over(&run.params, pane_params));
+    let values = system.values(&with_overrides(&run.params, pane_params));
     let lab = (system.start)(&values.map_err(|why| why.to_string())?, run.seed);
     let commands: Vec<_> = (run.commands.iter())
         .map(|command| (command.at, command.text.clone()))

@@ -203,7 +203,7 @@ impl IncidentConsole {
     fn intercept(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
         match message {
             Message::Examine(evidence) => self.evidence.choose(evidence),
-            Message::Intent(Intent::Offer(selected, _)) => {
+            Message::Intent(Intent::OpenFaultMenu(selected, _)) => {
                 if let Selection::Node(name) = selected.what {
                     let names = page.session().lab(0).node_names();
                     let node = names.iter().position(|node_name| *node_name == name);

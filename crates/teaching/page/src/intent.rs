@@ -20,7 +20,7 @@ pub enum Intent {
     /// Selects something in every part of the workspace.
     Select(Selected),
     /// Opens the menu of faults for something on the stage, which is at this place in the window.
-    Offer(Selected, Rect),
+    OpenFaultMenu(Selected, Rect),
     /// Opens a text field at this place in the window; the typed text completes this command.
     Prompt(String, Rect),
     /// Places a command at the cursor, and plays on to show its effect.
@@ -101,7 +101,7 @@ pub enum Intent {
     /// A program could not be run, and the editor says why.
     ProgramFailed,
     /// A link's program has raised an error, so the lesson's own program runs instead.
-    StandIn,
+    LinkedProgramReplaced,
     /// One of the lesson's programs has been put into the editor.
     Saw(String),
     /// Performs the main (black) button's action.

@@ -404,7 +404,7 @@ impl Activity for Practice {
                 let text = command.strip_prefix(ANSWER)?;
                 self.submit(page, text.trim());
             }
-            Message::Intent(Intent::Offer(selected, _)) if is_due => {
+            Message::Intent(Intent::OpenFaultMenu(selected, _)) if is_due => {
                 self.click(page, &selected.what)
             }
             Message::Intent(Intent::Seek(_) | Intent::Say(_) | Intent::Refuse(_)) => {

@@ -5,7 +5,7 @@
 //! consequences.
 
 use faultline_run::error::listed;
-use faultline_run::{Pane, Panes, Run, RunError, over};
+use faultline_run::{Pane, Panes, Run, RunError, with_overrides};
 
 use crate::{ONLY_PANE, Session, SessionPane};
 
@@ -83,7 +83,7 @@ impl Session {
         let before = self.edits();
         let cursor = self.target();
         let mut kept = self.panes.swap_remove(pane);
-        let params = over(&self.run.params, &kept.pane.set);
+        let params = with_overrides(&self.run.params, &kept.pane.set);
         kept.pane = Pane {
             id: ONLY_PANE.to_owned(),
             ..Pane::default()

@@ -39,7 +39,7 @@ use faultline_curriculum::{Course, Lesson};
 use faultline_run::error::listed;
 use faultline_run::outcome::{Measured, SeedResult};
 use faultline_run::placing::{self, Placed, Refusal, SessionPane, place_on};
-use faultline_run::{Pane, Panes, Run, RunError, SETTLE_EVENTS, TimedCommand, over};
+use faultline_run::{Pane, Panes, Run, RunError, SETTLE_EVENTS, TimedCommand, with_overrides};
 use faultline_sim::{Span, Time};
 use faultline_systems::code::{Program, Tape};
 use faultline_systems::{Lab, LogEntry, PlacedCommand, SystemInfo, Values};
@@ -471,7 +471,7 @@ impl Setup {
         // can override it.
         let run_values = self.values(&params)?;
         let pane = |pane: &Pane| -> Result<Pane, RunError> {
-            let pane_values = self.values(&over(&run.params, &pane.set))?;
+            let pane_values = self.values(&with_overrides(&run.params, &pane.set))?;
             let set = pane_values.differences_from(&run_values);
             Ok(Pane {
                 set,
@@ -506,7 +506,7 @@ impl Setup {
             run.panes.clone()
         };
         for (index, pane) in all.into_iter().enumerate() {
-            let values = self.values(&over(&run.params, &pane.set))?;
+            let values = self.values(&with_overrides(&run.params, &pane.set))?;
             let lab = self.start(run, index, &values)?;
             panes.push(SessionPane { pane, lab });
         }

@@ -1,6 +1,6 @@
 //! The settings that the reader started from, which the controls offer to restore.
 
-use faultline_run::{Run, over};
+use faultline_run::{Run, with_overrides};
 use faultline_systems::Values;
 
 use crate::{Session, playground};
@@ -15,7 +15,7 @@ impl Session {
             let run = original.as_ref()?;
             let mut panes = run.panes.iter();
             let params = match panes.find(|other| other.id == self.pane_id(pane)) {
-                Some(counterpart) => over(&run.params, &counterpart.set),
+                Some(counterpart) => with_overrides(&run.params, &counterpart.set),
                 None if run.panes.is_empty() => run.params.clone(),
                 None => return None,
             };

@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_run::placing::Placed;
-use faultline_run::{Pane, Panes, Run, TimedCommand, over};
+use faultline_run::{Pane, Panes, Run, TimedCommand, with_overrides};
 use faultline_systems::{ParamSpec, Values};
 use faultline_view::Label;
 
@@ -167,7 +167,11 @@ impl Session {
     }
 
     fn values_of_panes(&self, run: &Run) -> Vec<Values> {
-        let values = |pane: &Pane| self.setup.values(&over(&run.params, &pane.set)).ok();
+        let values = |pane: &Pane| {
+            self.setup
+                .values(&with_overrides(&run.params, &pane.set))
+                .ok()
+        };
         run.panes.iter().filter_map(values).collect()
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_curriculum::suite::{Scenario, Suite, Value};
-use faultline_run::{RecordingPane, RecordingRequest, Run, TimedCommand, over};
+use faultline_run::{RecordingPane, RecordingRequest, Run, TimedCommand, with_overrides};
 use faultline_sim::Time;
 
 use crate::exploration;
@@ -67,7 +67,7 @@ impl Case {
         Ok(Self {
             seed,
             until,
-            params: over(&params(&suite.params)?, &params(&scenario.params)?),
+            params: with_overrides(&params(&suite.params)?, &params(&scenario.params)?),
             events: timeline.events,
             nemesis: timeline.nemesis,
             is_explored: false,

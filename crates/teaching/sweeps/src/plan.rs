@@ -3,7 +3,7 @@
 use faultline_curriculum::text_problem;
 use faultline_input::nearest::did_you_mean;
 use faultline_run::error::listed;
-use faultline_run::{Panes, Run, TimedCommand, over};
+use faultline_run::{Panes, Run, TimedCommand, with_overrides};
 use faultline_systems::design::names_near;
 use faultline_systems::text::{excerpt, grouped};
 use faultline_systems::{MetricValue, ParamSpec, SystemInfo, Value, Values};
@@ -175,7 +175,7 @@ impl Plan {
             .filter(|command| command.panes.contain(pane));
         Run {
             lesson: base.system.clone(),
-            params: over(
+            params: with_overrides(
                 &base.params,
                 base.panes.get(pane).map_or(&[], |pane| &pane.set),
             ),
@@ -268,7 +268,7 @@ impl Plan {
             .filter(|spec| !set_by_presets.contains(&spec.name))
             .map(|spec| (spec.name.to_owned(), spec.kind.default_value().to_string()))
             .collect();
-        self.run.params = over(&defaults, &self.run.params);
+        self.run.params = with_overrides(&defaults, &self.run.params);
         if self.run.code == system.source() {
             self.run.code.clear();
         }

@@ -22,7 +22,13 @@ pub struct Store {
 
 impl Store {
     /// Executes a request unless it is a duplicate, and returns the reply.
-    fn append(&mut self, request: RequestId, seen: u32, now: Time, settings: &Settings) -> Receipt {
+    fn append(
+        &mut self,
+        request: RequestId,
+        acknowledged_up_to: u32,
+        now: Time,
+        settings: &Settings,
+    ) -> Receipt {
         let caches_replies = settings.semantics != Semantics::AtLeastOnce;
         let key = match settings.dedup {
             Dedup::ClientAndSequence => request.client,
@@ -43,7 +49,7 @@ impl Store {
             return *cached_reply;
         }
         if settings.keep == Retention::UntilSeen {
-            replies.retain(|cached| cached.request.number > seen);
+            replies.retain(|cached| cached.request.number > acknowledged_up_to);
         }
         self.list.push(request);
         let position = self.list.len() as u32;
@@ -68,12 +74,20 @@ impl Store {
 }
 
 /// Handles a request, which may be a duplicate.
-pub fn on_request(client: NodeId, number: u32, seen: u32, out: &mut Outbox<'_, Node>) {
+pub fn on_request(
+    client: NodeId,
+    number: u32,
+    acknowledged_up_to: u32,
+    out: &mut Outbox<'_, Node>,
+) {
     let now = out.clock();
     let settings = out.config().clone();
     let request = RequestId { client, number };
     let before = out.disk().store.list.len();
-    let receipt = out.write_disk(|disk| disk.store.append(request, seen, now, &settings));
+    let receipt = out.write_disk(|disk| {
+        disk.store
+            .append(request, acknowledged_up_to, now, &settings)
+    });
     let message = out.send(client, Message::Appended { number, receipt });
     out.log(if out.disk().store.list.len() > before {
         Line::Executed(receipt, message)

@@ -27,7 +27,7 @@ impl Response {
     }
 
     /// Judges actions such as "35 crash K1, 40 read-far API", after which `fact` must hold.
-    fn play(&self, seed: u64, actions: &str, fact: &str) -> Board {
+    pub fn play_and_assert(&self, seed: u64, actions: &str, fact: &str) -> Board {
         let mut goal = self.goal.clone();
         goal.start.seed = seed;
         let mut run = goal.start.clone();
@@ -49,13 +49,9 @@ impl Response {
         board
     }
 
-    pub fn wins(&self, seed: u64, actions: &str, fact: &str) -> bool {
-        self.play(seed, actions, fact).is_won()
-    }
-
     /// Checks the verdict, and returns its explanation.
     pub fn expect(&self, seed: u64, actions: &str, is_won: bool, fact: &str) -> String {
-        let verdict = self.play(seed, actions, fact).verdict.unwrap();
+        let verdict = self.play_and_assert(seed, actions, fact).verdict.unwrap();
         assert_eq!(verdict.is_won, is_won, "{actions}: {}", verdict.reason);
         verdict.reason
     }

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::bounded::list;
 use super::v1::Params;
 use crate::link::{LinkError, check_name, check_params, from_bytes};
-use crate::run::{self, Pane, Panes, TimedCommand, over};
+use crate::run::{self, Pane, Panes, TimedCommand, with_overrides};
 
 pub use course::{STEPS, let_phase_override_defaults};
 
@@ -108,7 +108,7 @@ impl Fork {
         };
         Ok(vec![
             pane("a", "As it was", shared.to_vec()),
-            pane("b", "Changed", over(shared, &self.params.0)),
+            pane("b", "Changed", with_overrides(shared, &self.params.0)),
         ])
     }
 }
@@ -175,7 +175,7 @@ impl Run {
         })?;
         let mut run = run::Run {
             seed: self.seed,
-            params: over(&base.params, &self.params.0),
+            params: with_overrides(&base.params, &self.params.0),
             code: self.code,
             commands: self.commands.sorted(Panes::All),
             at: self.at,

@@ -5,7 +5,7 @@ use faultline_parser::MAX_STEPS_PER_LESSON;
 use faultline_parser::folder::{OLD_SOLUTION as SOLUTION, OLD_STARTER as STARTER};
 use faultline_parser::manifest::plain;
 use faultline_run::format::v0::let_phase_override_defaults;
-use faultline_run::{Action, Engine, Pane, Panes, Run, TimedCommand, over};
+use faultline_run::{Action, Engine, Pane, Panes, Run, TimedCommand, with_overrides};
 use faultline_session::Session;
 use faultline_sim::{Span, Time};
 use faultline_systems::SystemInfo;
@@ -155,7 +155,7 @@ impl Planner<'_> {
         let by_new_rules = translated(run).after(Panes::All, &action);
         // In the old format, a button did not override the parameters that a pane sets for itself.
         *run = Run {
-            params: over(&run.params, &action.set),
+            params: with_overrides(&run.params, &action.set),
             panes: run.panes.clone(),
             ..by_new_rules.clone()
         };

@@ -2,7 +2,7 @@
 //! tools.
 
 use faultline_curriculum::slider::StepSlider;
-use faultline_run::{Panes, over};
+use faultline_run::{Panes, with_overrides};
 use faultline_sim::Time;
 use faultline_systems::{ParamSpec, Value};
 
@@ -63,7 +63,7 @@ impl LessonState {
         let lesson_run = self.lesson().moment(session.step_index());
         let mut lesson_panes = lesson_run.panes.iter();
         let params = match lesson_panes.find(|other| other.id == session.pane_id(pane)) {
-            Some(counterpart) => over(&lesson_run.params, &counterpart.set),
+            Some(counterpart) => with_overrides(&lesson_run.params, &counterpart.set),
             None => lesson_run.params,
         };
         let original = system.values(&params).ok()?.get(spec.name)?;

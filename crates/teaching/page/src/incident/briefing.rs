@@ -18,7 +18,7 @@ pub fn is_withheld(message: &Message, is_in_act: bool) -> bool {
         Message::TogglePanel(panel) | Message::Press(Press::Panel(panel)) => *panel != Panel::Why,
         Message::Press(Words | Toggle(_) | Compare | Extend | Next | Previous)
         | Message::ToggleTools
-        | Message::Intent(Intent::Offer(..)) => true,
+        | Message::Intent(Intent::OpenFaultMenu(..)) => true,
         Message::Intent(Intent::Inject(_))
         | Message::Press(Break | Restart | Hold | Copy | Join) => !is_in_act,
         _ => false,

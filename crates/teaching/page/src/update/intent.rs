@@ -31,7 +31,7 @@ impl LessonState {
     pub(super) fn handle_intent(&mut self, intent: Intent) {
         match intent {
             Intent::Select(selected) => self.select(selected),
-            Intent::Offer(selected, anchor) => self.open_popover(selected, None, anchor),
+            Intent::OpenFaultMenu(selected, anchor) => self.open_popover(selected, None, anchor),
             Intent::Prompt(command, anchor) => {
                 self.open_popover(Selected::default(), Some(command), anchor);
             }
@@ -100,7 +100,9 @@ impl LessonState {
                 self.show_call(node, Time::from_nanos(at), entry)
             }
             Intent::ProgramFailed => self.show_program_error(),
-            Intent::StandIn => self.exercise.note_graded_error(self.playback.session()),
+            Intent::LinkedProgramReplaced => {
+                self.exercise.note_graded_error(self.playback.session())
+            }
             Intent::Saw(code) => self.note_program_seen(&code),
             Intent::CloseCode => self.close_protocol(),
 

@@ -70,11 +70,11 @@ fn open(site: &Rc<Site>, name: (&str, &str), seed: u64) -> (Tab, Rc<Problem>) {
     let (topic, kind) = kind(name);
     let system = faultline_systems::find(&topic.system).unwrap();
     let problem = Rc::new(topic.draw(kind, system, seed).unwrap());
-    let guest = Practice::new(Rc::clone(&problem), Pool::of([topic]), Rc::clone(site) as _);
+    let practice = Practice::new(Rc::clone(&problem), Pool::of([topic]), Rc::clone(site) as _);
     let opening = Opening {
         lesson: Rc::new(lesson_of(&problem, &topic.title)),
         session: problem.session().unwrap(),
-        guest: Some(Box::new(guest)),
+        guest: Some(Box::new(practice)),
         ..opening(&format!("#/{}", topic.system), &site.device)
     };
     let mut tab = Tab::start(opening, Rc::clone(&site.device), false);

@@ -1,6 +1,6 @@
 //! Taking a run apart into its panes, and putting their commands together again.
 
-use faultline_run::{Panes, Run, RunError, TimedCommand, over};
+use faultline_run::{Panes, Run, RunError, TimedCommand, with_overrides};
 use faultline_systems::{ParamSpec, SystemInfo, Value, Values};
 
 /// One pane as a run of its own.
@@ -32,7 +32,7 @@ impl PaneRun {
                 system,
                 id: pane.id,
                 seed: run.seed,
-                values: system.values(&over(&run.params, &pane.set))?,
+                values: system.values(&with_overrides(&run.params, &pane.set))?,
                 has_program: !run.code.is_empty() || system.protocol.is_some(),
                 commands: commands.collect(),
             });

@@ -103,7 +103,7 @@ fn a_graders_link_explains_its_failure_until_the_program_changes() {
 fn a_graders_link_whose_program_fails_keeps_its_address() {
     let link = pinned("d0ac6bed/test-link.txt");
     let mut tab = Tab::just_opened(link.trim());
-    tab.wait(100).send(Intent::StandIn).rest();
+    tab.wait(100).send(Intent::LinkedProgramReplaced).rest();
     assert_says(tab.heading(), "the program has an error");
     assert!(tab.effects.contains(&Effect::WriteAddress(None)));
     assert_eq!(tab.address, link.trim());

@@ -1,6 +1,6 @@
 //! The context that runs of release 4f50318 depend on: its lessons, and how it applied presets.
 
-use crate::run::{Pane, Run, over};
+use crate::run::{Pane, Run, with_overrides};
 
 /// Each lesson's slug, system and parameters, and its panes as an id followed by parameters.
 const LESSONS: [(&str, &str, &str, &[&str]); 14] = [
@@ -224,7 +224,7 @@ pub fn let_phase_override_defaults(run: &mut Run) {
         !defaults.contains(param) && !resets.clone().any(|reset| reset.0 == param.0)
     });
     for pane in &mut run.panes {
-        pane.set = over(&shared, &pane.set);
+        pane.set = with_overrides(&shared, &pane.set);
         pane.set
             .retain(|param| !defaults.contains(param) && !run.params.contains(param));
     }

@@ -47,7 +47,9 @@ impl ActiveGoal {
             Message::Timer(Timer::Goal) => self.continue_solution_playback(page),
             Message::Press(press) => return (!self.press(page, press)).then_some(message),
             Message::Intent(Intent::Inject(command)) => self.act(page, Input::Move(command)),
-            Message::Intent(Intent::Offer(selected, anchor)) => self.click(page, selected, anchor),
+            Message::Intent(Intent::OpenFaultMenu(selected, anchor)) => {
+                self.click(page, selected, anchor)
+            }
             Message::Intent(Intent::Select(_) | Intent::Seek(_)) => {
                 self.stop_solution_playback(page);
                 self.close_menu(page);

@@ -429,7 +429,10 @@ impl Tab {
         } else {
             Selection::Node(name.to_owned().into())
         };
-        self.send(Intent::Offer(Selected { pane: 0, what }, Rect::default()))
+        self.send(Intent::OpenFaultMenu(
+            Selected { pane: 0, what },
+            Rect::default(),
+        ))
     }
 
     /// Chooses a command on the stage, or a goal's move.

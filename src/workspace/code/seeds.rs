@@ -23,7 +23,7 @@ pub enum SeedProgress {
 /// The number of seeds used to rule out luck: 1, 2, 3 and so on.
 pub const SEEDS: u64 = 20;
 
-/// The same run over [`SEEDS`], with its results so far.
+/// One run, repeated with seeds 1 to [`SEEDS`], and its results so far.
 pub struct Tally {
     pub outcomes: Vec<SeedResult>,
     /// The runs in progress; `None` once they have finished or failed.
@@ -67,7 +67,7 @@ impl Tally {
         self.runs = None;
     }
 
-    /// Why the runs ended early, as a sentence that another may follow.
+    /// The message for runs that failed, with a trailing space so that more text can be appended.
     pub fn failure(&self) -> Option<String> {
         self.failed.as_ref().map(|_| self.describe("") + " ")
     }

@@ -46,6 +46,7 @@ pub(crate) struct Diagnosing {
     named: Vec<usize>,
     /// The evidence for or against the most recently named cause.
     reason: String,
+    /// The first mistake by the goal's author that evaluating its expressions has revealed.
     flaw: Option<String>,
 }
 

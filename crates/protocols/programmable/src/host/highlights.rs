@@ -25,8 +25,8 @@ impl Highlights {
         self.keys.is_empty() || self.keys.iter().any(|known| known == key)
     }
 
-    /// Formats a list, keeping its highlighted elements and then the last others, up to `max_items` in
-    /// all.
+    /// Formats a list, keeping its highlighted elements and then the last others, up to `max_items`
+    /// in all.
     pub fn list(&self, elements: &[Datum], max_items: usize) -> String {
         let formatted: Vec<_> = elements.iter().map(Datum::to_string).collect();
         format!("[{}]", self.select(elements, &formatted, max_items))
@@ -43,8 +43,8 @@ impl Highlights {
         self.select(pairs, &formatted, max_items)
     }
 
-    /// Abridges a list to `max_items` items, keeping the highlighted values. Only two occurrences of
-    /// each must be kept, since that is enough to show a duplicate.
+    /// Abridges a list to `max_items` items, keeping the highlighted values. Only two occurrences
+    /// of each must be kept, since that is enough to show a duplicate.
     fn select(&self, all: &[Datum], formatted: &[String], max_items: usize) -> String {
         let mut required = Vec::new();
         for value in &self.values {

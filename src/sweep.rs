@@ -57,10 +57,13 @@ impl PartialEq for StagedChart {
     }
 }
 
+/// Renders a step's chart. The callback opens *Plot a sweep*, if that is offered.
+type RenderStep = fn(&Workspace, Rc<Handover>, StagedChart, Option<Callback<()>>) -> Html;
+
 /// The entry points.
 pub struct Sweeps {
-    /// The chart of the current step, with a callback that opens *Plot a sweep*, if that is offered.
-    pub step: fn(&Workspace, Rc<Handover>, StagedChart, Option<Callback<()>>) -> Html,
+    /// The chart of the current step.
+    pub step: RenderStep,
     /// The contents of *Plot a sweep*, and whether it starts from the current step's chart.
     pub what_if: fn(&Workspace, Rc<Handover>, bool) -> Html,
 }

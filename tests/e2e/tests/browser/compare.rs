@@ -39,7 +39,8 @@ async fn a_fork_is_compared_in_lock_step_and_its_link_holds_both_runs() -> Resul
         press(page, [Key::Escape.into()]).await?;
         page.click("#keep-b").await?;
         page.wait_for("body:not(:has(.compare))").await?;
-        (the_link_holds_both_runs(page, &link, &original).await).context("opening its link")
+        (the_link_holds_both_runs(page, &link, &original).await).context("opening its link")?;
+        (long_titles_fit_a_phone(page).await).context("with long titles")
     })
     .await
 }
@@ -95,4 +96,19 @@ async fn the_link_holds_both_runs(page: &Page, link: &str, original: &Moment) ->
         "made as {original:?}\nopened as {opened:?}"
     );
     Ok(())
+}
+
+/// A title can quote a command, which need not have a space at which to wrap.
+async fn long_titles_fit_a_phone(page: &Page) -> Result<()> {
+    page.click("#show-mechanism").await?;
+    page.wait_for("#follow-1").await?;
+    page.resize(360, 640).await?;
+    page.updated().await?;
+    page.run(
+        "const titles = document.querySelectorAll('.runs button, .segment + .segment span');
+        for (const title of titles) title.textContent = 'Partition Reader,DB|Cache,Writer';",
+    )
+    .await?;
+    assert_layout(page, ".view-switch", false, "the switch").await?;
+    assert_layout(page, ".compare", false, "the comparison").await
 }

@@ -87,6 +87,15 @@ async fn an_exception_keeps_its_run_and_prints_lead_back(page: &Page) -> Result<
     until_annotated(page, "printed request 1").await
 }
 
+/// The tabs are widest while the debugger is open on an error.
+async fn the_tabs_fit_a_phone(page: &Page) -> Result<()> {
+    page.resize(360, 640).await?;
+    page.updated().await?;
+    page.wait_for(".code-tabs:has(.fault) #tab-calls").await?;
+    assert_layout(page, ".code-tabs", false, "the tabs on a phone").await?;
+    page.resize(1366, 680).await
+}
+
 #[tokio::test]
 async fn a_failure_is_traced_to_its_line_and_stays_until_it_is_left() -> Result<()> {
     let laptop = Visit {
@@ -99,6 +108,7 @@ async fn a_failure_is_traced_to_its_line_and_stays_until_it_is_left() -> Result<
         until_editor_has(page, "").await?;
         show_me_opens_the_call_and_keys_step(page).await?;
         an_exception_keeps_its_run_and_prints_lead_back(page).await?;
+        the_tabs_fit_a_phone(page).await?;
 
         run_case(page, &WRONG_THIRD_ECHO.replace("> 2", "> 2000")).await?;
         page.wait_for_text("#event", "This case now passes").await?;

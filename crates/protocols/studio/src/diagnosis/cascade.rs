@@ -276,8 +276,8 @@ pub(super) fn degraded(run: &Scene<Studio>, moment: &Moment) -> Option<Degraded>
     })
 }
 
-/// A long tail caused by fan-out: few calls are slow, but each request makes so many that it often
-/// has to wait for one.
+/// Tail latency caused by fan-out. Few calls are slow, but a request waits for all of its calls,
+/// and the more it makes, the likelier it is to include a slow one.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stragglers {
     /// The service that fans out.

@@ -197,6 +197,7 @@ fn commands_flags_exit_codes_and_json_fields_remain() {
     check_file("01aeb788/cli.jsonl", 31, json_case);
     check_file("cc79062b/cli.jsonl", 21, json_case);
     check_file("b49450f4/cli.jsonl", 29, json_case);
+    check_file("432c1697/cli.jsonl", 7, json_case);
 }
 
 #[test]
@@ -207,6 +208,7 @@ fn pinned_programs_give_the_same_results() {
     check_file("01aeb788/results.jsonl", 15, json_case);
     check_file("cc79062b/results.jsonl", 15, json_case);
     check_sample("b49450f4/results.jsonl", 35);
+    check_file("432c1697/results.jsonl", 9, json_case);
 }
 
 /// Checks every eighth line by default, and all in a full sweep.
@@ -228,6 +230,7 @@ fn links_with_each_python_lesson_program_give_the_same_results() {
     check_sample("01aeb788/programs.jsonl", 18);
     check_file("cc79062b/programs.jsonl", 1, json_case);
     check_sample("b49450f4/programs.jsonl", 17);
+    check_sample("432c1697/programs.jsonl", 7);
 }
 
 #[test]
@@ -265,6 +268,22 @@ fn links_replay_with_their_fingerprints() {
     check_file("01aeb788/links.tsv", 4, case);
     check_file("cc79062b/links.tsv", 4, case);
     check_file("b49450f4/links.tsv", 7, case);
+    check_file("432c1697/links.tsv", 8, case);
+}
+
+#[test]
+fn run_files_replay_with_their_fingerprints() {
+    check_file("432c1697/runs.tsv", 8, |line| {
+        let (file, fingerprint) = line.split_once('\t').expect(line);
+        let args = ["replay", &format!("432c1697/runs/{file}")];
+        json_case(&json!({"args": args, "results": {"/fingerprint": fingerprint}}).to_string())
+    });
+}
+
+#[test]
+fn copied_lessons_with_sliders_and_practice_pass_lint() {
+    let reply = call(&pinned(""), &["lint", "432c1697/lessons"], b"");
+    assert_eq!(reply.code, 0, "{reply:?}");
 }
 
 /// Parses a line of `designs.tsv`, which has a design's file, its fingerprint, and perhaps a fault.
@@ -313,6 +332,7 @@ fn check_goals(release: &str, count: usize, every: usize) {
 fn solved_goals_are_still_accepted() {
     check_goals("d0ac6bed", 22, 3);
     check_goals("b49450f4", 43, 11);
+    check_goals("432c1697", 6, 3);
 }
 
 #[test]
@@ -364,7 +384,7 @@ fn names_remain() {
     }
     let all = call(&pinned(""), &["list", "--format", "json"], b"").json();
     let released = [
-        "1386b63", "84052046", "d0ac6bed", "01aeb788", "cc79062b", "b49450f4",
+        "1386b63", "84052046", "d0ac6bed", "01aeb788", "cc79062b", "b49450f4", "432c1697",
     ]
     .map(|folder| read(&format!("{folder}/names.txt")));
     for line in released.iter().flat_map(|names| names.lines()) {

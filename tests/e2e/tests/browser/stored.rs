@@ -186,6 +186,7 @@ async fn each_releases_backup_adds_its_work() -> Result<()> {
         page.wait_for_text("#goals-solved", "8 goals").await?;
 
         restore(page, "b49450f4/backup.json", 51).await?;
+        restore(page, "432c1697/backup.json", 81).await?;
 
         leave_home_for(page, "#/27-your-design").await?;
         page.wait_for_text("#code-designs .best", "112").await?;

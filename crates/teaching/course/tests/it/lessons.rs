@@ -34,6 +34,7 @@ fn released_steps_keep_their_ids_and_answers() {
         include_str!("../../../../../tests/compat/01aeb788/steps.txt"),
         include_str!("../../../../../tests/compat/cc79062b/steps.txt"),
         include_str!("../../../../../tests/compat/b49450f4/steps.txt"),
+        include_str!("../../../../../tests/compat/432c1697/steps.txt"),
     ];
     for line in releases.into_iter().flat_map(str::lines) {
         let (slug, released) = line.split_once(' ').unwrap();

@@ -1,7 +1,7 @@
 //! `practice.toml`: drawing problems, and what lint proves about them.
 
 use faultline_course::author::{Files, compile, lint, practice_of};
-use faultline_practice::{Problem, Topic, survey};
+use faultline_practice::{Problem, ProblemId, Topic, survey};
 use faultline_systems::find;
 
 use crate::lessons::{course, lessons};
@@ -244,5 +244,21 @@ fn each_key_topic_has_three_kinds_of_fifty_sound_problems() {
                 kind.id
             );
         }
+    }
+}
+
+/// Printed quizzes link to these addresses.
+#[test]
+fn released_addresses_open_problems_with_the_same_answers() {
+    let (files, course) = (lessons(), course());
+    let pinned = include_str!("../../../../../tests/compat/432c1697/problems.tsv");
+    assert_eq!(pinned.lines().count(), 50);
+    for line in pinned.lines() {
+        let (address, answer) = line.split_once('\t').unwrap();
+        let id: ProblemId = address.split_once('=').unwrap().1.parse().unwrap();
+        let topic = practice_of(&files, course.lesson(&id.lesson).unwrap()).unwrap();
+        let kind = topic.kinds.iter().find(|kind| kind.id == id.kind).unwrap();
+        let problem = topic.draw(kind, find(&topic.system).unwrap(), id.seed);
+        assert_eq!(problem.unwrap().right_option().value, answer, "{address}");
     }
 }

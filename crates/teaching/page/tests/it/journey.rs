@@ -111,7 +111,7 @@ fn times_are_rounded() {
 #[test]
 fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
     let releases = [
-        "1386b63", "84052046", "d0ac6bed", "01aeb788", "cc79062b", "b49450f4",
+        "1386b63", "84052046", "d0ac6bed", "01aeb788", "cc79062b", "b49450f4", "432c1697",
     ]
     .map(|release| pinned(&format!("{release}/steps.txt")));
     let mut unseen_but_finished = Vec::new();

@@ -12,6 +12,7 @@ fn a_lectures_totals_download_as_they_did() {
     for (storage, votes) in [
         ("cc79062b/room/host.json", "cc79062b/room/votes.csv"),
         ("b49450f4/tab.json", "b49450f4/votes.csv"),
+        ("432c1697/tab.json", "432c1697/votes.csv"),
     ] {
         let host: Value = pinned(storage).parse().unwrap();
         let record = host["sessionStorage"]["faultline.votes.v1"].as_str();

@@ -4,6 +4,7 @@ use faultline_course::SavedRun;
 use faultline_course::incident::EntryKind;
 use faultline_storage::backup::Backup;
 use faultline_storage::briefs::BriefWork;
+use faultline_storage::practice::Record;
 use faultline_storage::progress::{KEY, Progress, Standing};
 use faultline_storage::recovery::recover;
 use faultline_storage::results::{self, GoalResult, Results};
@@ -19,10 +20,20 @@ const RELEASE_0_4: &str = "01aeb788";
 const RELEASE_0_5: &str = "cc79062b";
 /// The folder of release 0.6.0, the first with edited copies and the hash playground.
 const RELEASE_0_6: &str = "b49450f4";
+/// The folder of release 0.7.0, the first with practice.
+const RELEASE_0_7: &str = "432c1697";
 
 fn stored_by(release: &str) -> Memory {
     Memory {
         values: serde_json::from_str(&compat_file(&format!("{release}/storage.json"))).unwrap(),
+        quota: None,
+    }
+}
+
+fn stored_by_tab(release: &str) -> Memory {
+    let tab: serde_json::Value = compat_file(&format!("{release}/tab.json")).parse().unwrap();
+    Memory {
+        values: serde_json::from_value(tab["localStorage"].clone()).unwrap(),
         quota: None,
     }
 }
@@ -49,6 +60,7 @@ fn the_backup_brings_back_what_the_browser_held() {
         (RELEASE_0_4, 1),
         (RELEASE_0_5, 2),
         (RELEASE_0_6, 22),
+        (RELEASE_0_7, 34),
     ] {
         let backup = backup(release);
         let restored = Memory::default();
@@ -219,13 +231,7 @@ fn edited_copies_keep_their_order_and_their_files() {
 
 #[test]
 fn the_hash_playground_keeps_its_versions() {
-    let tab: serde_json::Value = compat_file(&format!("{RELEASE_0_6}/tab.json"))
-        .parse()
-        .unwrap();
-    let store = Memory {
-        values: serde_json::from_value(tab["localStorage"].clone()).unwrap(),
-        quota: None,
-    };
+    let store = stored_by_tab(RELEASE_0_6);
     let versions = history::versions(&store, "playground:hash").into_iter();
     let ran = versions.filter(|version| version.kind == history::Kind::Ran);
     let comments: Vec<_> = ran
@@ -233,4 +239,26 @@ fn the_hash_playground_keeps_its_versions() {
         .collect();
     assert_eq!(comments, ["# Second try: café ✓", "# First try"]);
     assert!(history::latest(&store, "playground:hash").starts_with("# Not run yet"));
+}
+
+#[test]
+fn practice_keeps_its_solved_kinds_and_its_streaks() {
+    let [restored, tab] = [stored_by(RELEASE_0_7), stored_by_tab(RELEASE_0_7)];
+    for (store, lesson, kind, expected) in [
+        (&restored, "03-balancing", "least", (true, 2)),
+        (&restored, "09-bully", "winner", (false, 1)),
+        (&tab, "04-rate-limiting", "burst", (true, 2)),
+        (&tab, "04-rate-limiting", "flood", (false, 0)),
+    ] {
+        let record = Record::read(store, lesson, kind);
+        assert_eq!((record.is_solved(), record.streak()), expected, "{kind}");
+    }
+    assert!(Record::read(&tab, "04-rate-limiting", "flood").has_seen(0xd3e8_0342));
+}
+
+#[test]
+fn an_exercise_keeps_every_version_of_its_program() {
+    let store = stored_by_tab(RELEASE_0_7);
+    assert_eq!(history::versions(&store, "31-echo").len(), 3);
+    assert!(history::latest(&store, "31-echo").ends_with("# Not run yet\n"));
 }

@@ -116,6 +116,11 @@ fn links_of_release_0_6_0_open_with_their_fingerprints() {
 }
 
 #[test]
+fn links_of_release_0_7_0_open_with_their_fingerprints() {
+    check_links("432c1697", 8, &[]);
+}
+
+#[test]
 fn edited_copies_open_at_their_added_steps() {
     for (slug, step, heading, command) in [
         ("08-gossip", "added-de2f", "El nodo 5 se cayó", "crash 5"),
@@ -172,6 +177,7 @@ fn saved_lesson_progress_is_preserved() {
         ("d0ac6bed", "31-echo", Some(3)),
         ("cc79062b", "60-fsync", Some(2)),
         ("b49450f4", "08-gossip", None),
+        ("432c1697", "09-bully", None),
     ] {
         let progress = device_of(release).progress.take();
         let journey = Journey {

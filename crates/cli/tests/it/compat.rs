@@ -7,17 +7,6 @@ use serde_json::{Value, json};
 
 use crate::scratch::{Reply, Scratch, call, pinned};
 
-#[allow(unused_imports, deprecated)]
-mod public_paths {
-    macro_rules! items {
-        ($($module:ident)::+: $($item:ident)*) => { use $($module)::+::{$($item as _),*}; };
-    }
-    macro_rules! methods {
-        ($type:ty: $($method:ident)*) => { const _: () = { $(let _ = <$type>::$method;)* }; };
-    }
-    include!("../../../../tests/compat/1386b63/paths.rs");
-}
-
 /// A call and its recorded result.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]

@@ -25,9 +25,8 @@ const PAGE_FILES: [&str; 10] = [
 ];
 
 /// Files that the page does without, but that Cargo must find to accept the workspace.
-const PLACEHOLDERS: [&str; 7] = [
+const PLACEHOLDERS: [&str; 6] = [
     "crates/cli/src/main.rs",
-    "tests/api/api.rs",
     "tests/conformance/src/lib.rs",
     "tests/conformance/tests/speed.rs",
     "tests/e2e/src/lib.rs",

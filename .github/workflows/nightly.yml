@@ -88,7 +88,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        version: ["1.93", stable]
+        version: ["1.100", stable]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:

@@ -62,7 +62,7 @@ async fn answer(request: &[u8]) -> Option<Vec<u8>> {
         }
         _ => EngineReply::Unknown,
     };
-    postcard::to_allocvec(&reply).ok()
+    postcard::to_vec(&reply).ok()
 }
 
 async fn outcome(recording: RecordingRequest) -> Result<EngineReply, LoadFailed> {

@@ -56,7 +56,7 @@ fn series_count(list: &DisplayList) -> usize {
 /// A copy of the list with no shapes marked as series, so that the page paints them all without
 /// plotters. Serialising drops that marking.
 fn unmarked(list: &DisplayList) -> DisplayList {
-    let copy = postcard::from_bytes(&postcard::to_allocvec(list).unwrap()).unwrap();
+    let copy = postcard::from_bytes(&postcard::to_vec(list).unwrap()).unwrap();
     assert!(series_count(list) > 0 && series_count(&copy) == 0);
     copy
 }

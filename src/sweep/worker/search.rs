@@ -14,7 +14,7 @@ type Answer = fn(ExploreRequest) -> Option<Vec<u8>>;
 
 lazy! { design_search:
     pub fn load() -> Result<Answer, LoadFailed> {
-        Ok(|request| postcard::to_allocvec(&advance(request)).ok())
+        Ok(|request| postcard::to_vec(&advance(request)).ok())
     }
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use faultline_linearizability::{Operation, Verdict};
 use faultline_page::spacetime::answers::describe_operation;
 use faultline_systems::Lab;
+use faultline_systems::text::grouped;
 use faultline_view::{Label, OTHERS, SpaceTime, UnexplainedAnswer};
 use yew::prelude::*;
 
@@ -21,6 +22,7 @@ pub struct Answers {
     /// The clients' names, by the kernel's numbers.
     names: Vec<Label>,
     until: u64,
+    is_history_full: bool,
 }
 
 impl Answers {
@@ -28,6 +30,7 @@ impl Answers {
     /// milliseconds, so it is meant for a paused run.
     pub fn check(&mut self, lab: &Lab) {
         self.until = lab.now().as_nanos();
+        self.is_history_full = lab.kernel().is_history_full();
         let operations = lab.shared_operations();
         let mut pairs = operations.iter().zip(&self.operations);
         let same = operations.len() == self.operations.len()
@@ -83,6 +86,10 @@ impl Answers {
             }
             Verdict::Linearizable => line.text(format!(
                 "✓ Linearizable up to {until}: one order of operations explains every response."
+            )),
+            Verdict::Undecided if self.is_history_full => line.text(format!(
+                "Undecided: the checker stopped after the run's first {} operations.",
+                grouped(self.operations.len() as u64)
             )),
             Verdict::Undecided => line.text(format!(
                 "The checker could not decide in time whether the history up to {until} is \

@@ -129,7 +129,10 @@ fn is_struck_through(list: &DisplayList, index: usize, text: &Text, ink: Rect) -
 fn any_segment(list: &DisplayList, shape: &Shape, test: &dyn Fn((Point, Point)) -> bool) -> bool {
     let holds = |pair: &[Point]| test((pair[0], pair[1]));
     match shape.geometry {
-        Geometry::Segments { points } => list.points(points).chunks_exact(2).any(holds),
+        Geometry::Segments { points } => {
+            let (pairs, _) = list.points(points).as_chunks::<2>();
+            pairs.iter().any(|pair| holds(pair))
+        }
         Geometry::Polyline { points, .. } => list.points(points).windows(2).any(holds),
         _ => false,
     }

@@ -207,7 +207,7 @@ impl Terms {
 
     /// The terms encoded, as a goal carries them.
     pub fn encoded(&self) -> faultline_goals::Terms {
-        faultline_goals::Terms::Design(postcard::to_allocvec(self).expect("terms are plain data"))
+        faultline_goals::Terms::Design(postcard::to_vec(self).expect("terms are plain data"))
     }
 
     /// Decodes the terms of a goal, if it is a brief.

@@ -138,5 +138,5 @@ fn without_prose(lesson: &Lesson) -> Lesson {
 }
 
 fn encoded(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).expect("lessons and figures are plain data")
+    postcard::to_vec(value).expect("lessons and figures are plain data")
 }

@@ -52,7 +52,7 @@ impl<'a> Edition<'a> {
             Part::Scene(scene) => Some(&scene.still.as_ref()?.figure),
             _ => None,
         });
-        let figures = postcard::to_allocvec(&figures.collect::<Vec<_>>());
+        let figures = postcard::to_vec(&figures.collect::<Vec<_>>());
         let figures = figures.expect("figures are plain data");
         let slug = &article.lesson.slug;
         [

@@ -2,8 +2,8 @@
 
 use std::process::Command;
 
-/// The oldest major version that esbuild supports. Ubuntu 22.04 comes with 12.
-const MIN_MAJOR_VERSION: u32 = 18;
+/// The major version that `package.json` requires.
+const MIN_MAJOR_VERSION: u32 = 26;
 
 /// Checks Node.js's version up front. npm only warns about an old one, and the build would then
 /// fail in its last minutes.
@@ -32,7 +32,7 @@ mod tests {
     #[test]
     fn only_a_version_known_to_be_old_is_refused() {
         let passes = |version| super::check(version).is_ok();
-        let found = ["v8.1.0", "v12.22.9", "v18.0.0", "v100.1.0", ""].map(passes);
+        let found = ["v8.1.0", "v24.11.1", "v26.0.0", "v100.1.0", ""].map(passes);
         assert_eq!(found, [false, false, true, true, true]);
     }
 }

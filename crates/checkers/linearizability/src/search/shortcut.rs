@@ -262,7 +262,10 @@ mod tests {
                     },
                 },
                 start,
-                end: Some(start + rng.random_range(0..6)).filter(|_| rng.random_ratio(3, 5)),
+                end: {
+                    let end = start + rng.random_range(0..6);
+                    rng.random_ratio(3, 5).then_some(end)
+                },
             }
         };
         (0..14).map(operation).collect()

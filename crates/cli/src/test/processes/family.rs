@@ -89,7 +89,10 @@ impl Family {
         let details = ProcessRefreshKind::nothing()
             .without_tasks()
             .with_environ(UpdateKind::Always);
-        let mut system = System::new();
+        // This fails only on a platform whose processes cannot be listed.
+        let Ok(mut system) = System::new() else {
+            return BTreeSet::new();
+        };
         system.refresh_processes_specifics(ProcessesToUpdate::All, false, details);
         let mark = OsString::from(format!("{VARIABLE}={}", self.mark));
         let mut members = BTreeSet::new();

@@ -4,6 +4,11 @@
 //! Nothing here depends on a lesson, so restaging one cannot change what a guide's commands print.
 //! A system's own `console.rs` says what each script does.
 
+#![allow(
+    clippy::single_range_in_vec_init,
+    reason = "a module's ports are a list of ranges"
+)]
+
 use std::ops::RangeInclusive;
 
 use faultline_sim::Span;

@@ -6,7 +6,7 @@ import { button } from "../shared/button.js";
 import { make } from "../shared/dom.js";
 import { chooser, heading, loadStyles } from "../shared/file-tool.js";
 import { counted } from "../shared/words.js";
-import { introduceChecker } from "./introduction.js";
+import { introduceChecker, pasteBox } from "./introduction.js";
 import { Source } from "./source.js";
 import { Viewer } from "./viewer.js";
 
@@ -29,6 +29,7 @@ class HistoryChecker extends HTMLElement {
   #settings = make("div", { className: "row" });
   /** @type {Worker | undefined} */
   #worker;
+  #typed = pasteBox((file) => this.#open(file));
 
   connectedCallback() {
     const top = heading("Check a history", this.#about, chooser("history-another", "Choose a file", this.#open));
@@ -45,7 +46,7 @@ class HistoryChecker extends HTMLElement {
   }
 
   #introduce() {
-    this.#body.replaceChildren(introduceChecker(MAX_MIB, this.#open, () => this.#example()));
+    this.#body.replaceChildren(introduceChecker(MAX_MIB, this.#open, () => this.#example(), this.#typed));
   }
 
   disconnectedCallback() {
@@ -135,6 +136,7 @@ class HistoryChecker extends HTMLElement {
     const again = make("button", { className: "btn" }, "Check again");
     const form = make("form", { className: "row", onsubmit }, make("label", {}, "Initial value of every key ", initial), again);
     if (model !== "list-append") this.#settings.append(form);
+    this.append(this.#typed);
     return new Viewer(this.#body, timeline, new Source(request.file));
   }
 

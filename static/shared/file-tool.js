@@ -48,10 +48,11 @@ function dropZone(prompt, buttons, note) {
  * @param {string} parts.prompt
  * @param {HTMLElement[]} parts.buttons
  * @param {string} parts.note
+ * @param {HTMLElement} [parts.alternative] Another way to give the input, below the drop zone.
  * @param {string[][]} parts.ways For each way to get a file: a title, a sentence and some code.
  * @param {(string | Node)[]} parts.help
  */
-export function introduction({ lede, prompt, buttons, note, ways, help }) {
+export function introduction({ lede, prompt, buttons, note, alternative, ways, help }) {
   const sections = ways.map(([title, sentence, code]) =>
     make("section", {}, make("h2", {}, title), make("p", {}, sentence), make("pre", { translate: false }, code)),
   );
@@ -60,6 +61,7 @@ export function introduction({ lede, prompt, buttons, note, ways, help }) {
     {},
     make("p.lede", {}, ...lede),
     dropZone(prompt, buttons, note),
+    ...(alternative ? [alternative] : []),
     make("div.ways", {}, ...sections),
     make("p", {}, ...help),
   );

@@ -10,15 +10,21 @@ use faultline_linearizability::{Action, Model, Operation};
 use serde_json::Value;
 
 use crate::operations::{self, Operations};
+use crate::stats::Skipped;
 use crate::syntax::{Syntax, clojure, edn, json, log};
 use crate::transactions::{self, Transactions};
 use crate::value::{brief, called, refusal};
 use crate::{Initial, Kind, Options, ReadError, Recording, Source};
 
 const FIELDS: [&str; 6] = ["type", "process", "f", "key", "value", "index"];
-const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
+pub const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 const FUNCTIONS: [&str; 6] = ["read", "write", "cas", "get", "put", "append"];
 const EXAMPLE: &str = r#"{"process":0,"type":"invoke","f":"read","value":null}"#;
+
+/// Whether `name` is a function of one of the supported workloads.
+pub fn is_function(name: &str) -> bool {
+    name == "txn" || FUNCTIONS.contains(&name)
+}
 
 /// An invocation with its completion.
 struct Call {
@@ -79,6 +85,27 @@ impl Call {
         matches!(self.name(), "read" | "get")
     }
 
+    /// Checks that a successful completion is about the invocation's key. A read's invocation may
+    /// give the key in place of its value.
+    fn complete_key(&mut self, key: Value, is_required: bool) -> Result<(), String> {
+        if self.key.is_null() && !key.is_null() && self.is_read() && self.invoked_value == key {
+            self.key = self.invoked_value.take();
+        }
+        if key == self.key || key.is_null() && !is_required {
+            return Ok(());
+        }
+        let name = |key: &Value| match key {
+            Value::Null => "no key".to_owned(),
+            key => format!("the key {}", brief(key)),
+        };
+        Err(format!(
+            "this completion has {}, but its invocation on line {} has {}",
+            name(&key),
+            self.source.line,
+            name(&self.key)
+        ))
+    }
+
     /// The error for an invocation with an unknown function.
     fn unknown_function(&self) -> ReadError {
         let hint = match did_you_mean(&self.name().to_lowercase(), FUNCTIONS) {
@@ -115,8 +142,8 @@ struct Calls {
     /// An error on an earlier line that caused the current event to be refused, and so should be
     /// reported instead.
     earlier_error: Option<ReadError>,
-    /// Whether a completion was refused for having no invocation.
-    has_orphan: bool,
+    /// Whether a key is given by its position, so that a completion without one is ambiguous.
+    has_positional_keys: bool,
 }
 
 impl Calls {
@@ -130,6 +157,9 @@ impl Calls {
                 "a map with type, process, f and value",
             ));
         }
+        let has_value = event.get("value").is_some();
+        let f = event["f"].clone();
+        let name_of_f = f.as_str().unwrap_or_default();
         let mut take = |field| event.get_mut(field).map(Value::take).unwrap_or_default();
         let kind = take("type");
         let process = take("process");
@@ -145,6 +175,15 @@ impl Calls {
                 return Err(refusal("type", &kind, &TYPES.join(", ")) + &did_you_mean(other, TYPES));
             }
         };
+        // A misspelt field would otherwise be taken for nil.
+        let needs_value = match outcome {
+            None => matches!(name_of_f, "write" | "put"),
+            Some(Outcome::Committed) => matches!(name_of_f, "read" | "get" | "txn"),
+            Some(_) => false,
+        };
+        if needs_value && !has_value {
+            return Err("value is missing; write nil or null for an empty value".into());
+        }
         let name = called(&process);
         match (outcome, self.pending.remove(&name)) {
             (None, None) => {
@@ -155,7 +194,7 @@ impl Calls {
                         line,
                         completion: None,
                     },
-                    f: take("f"),
+                    f,
                     key: take("key"),
                     invoked_value: take("value"),
                     completed_value: Value::Null,
@@ -177,10 +216,8 @@ impl Calls {
             }
             (Some(outcome), Some(pending)) => {
                 let call = &mut self.all[pending];
-                let f = take("f");
                 if !f.is_null() && f != call.f {
-                    let is_known =
-                        |f: &Value| *f == "txn" || FUNCTIONS.iter().any(|name| f == name);
+                    let is_known = |f: &Value| f.as_str().is_some_and(is_function);
                     if !is_known(&call.f) && (is_known(&f) || !call.is_transaction()) {
                         self.earlier_error = Some(call.unknown_function());
                     }
@@ -194,13 +231,13 @@ impl Calls {
                 call.outcome = outcome;
                 call.source.completion = Some((line, position));
                 if outcome == Outcome::Committed {
+                    call.complete_key(take("key"), self.has_positional_keys)?;
                     call.completed_value = take("value");
                 }
             }
             // An informational event, such as one from a nemesis with another process name.
-            (Some(Outcome::Unknown), None) => {}
+            (Some(Outcome::Unknown), None) if !is_function(name_of_f) => {}
             (Some(_), None) => {
-                self.has_orphan = true;
                 self.earlier_error = self.misnamed_invocation(&process, line);
                 return Err(match process {
                     Value::Null => "process is missing, so this completes no operation".to_owned(),
@@ -230,20 +267,11 @@ impl Calls {
         );
         Some(ReadError::at(source.line, cause))
     }
-
-    /// The error to report when parsing stopped with `error`, preferring an earlier line that
-    /// caused it.
-    fn best_error(&mut self, error: ReadError, text: &str, syntax: Syntax) -> ReadError {
-        let orphan = error
-            .line
-            .filter(|_| self.has_orphan && syntax == Syntax::Log);
-        let damaged = orphan.and_then(|line| log::damaged_invocation(text, line));
-        self.earlier_error.take().or(damaged).unwrap_or(error)
-    }
 }
 
 pub fn read(text: &str, syntax: Syntax, options: &Options) -> Result<Recording, ReadError> {
     let mut calls = Calls::default();
+    let mut skipped = Skipped::default();
     let format = match syntax {
         Syntax::Edn => {
             let mut read = |text: &str| {
@@ -257,10 +285,29 @@ pub fn read(text: &str, syntax: Syntax, options: &Options) -> Result<Recording, 
         }
         Syntax::Json => json::each(text, EXAMPLE, |line, _, event| calls.add(line, event))
             .map(|()| "Jepsen JSON"),
-        Syntax::Log => log::each(text, |line, event| calls.add(line, event)).map(|()| "Jepsen log"),
+        Syntax::Log => {
+            calls.has_positional_keys = true;
+            log::each(text, |line, event| calls.add(line, event)).map(|lines| {
+                skipped = lines;
+                "Jepsen log"
+            })
+        }
     };
-    let format = format.map_err(|error| calls.best_error(error, text, syntax))?;
-    let calls = calls.all;
+    let format = format.map_err(|error| calls.earlier_error.take().unwrap_or(error))?;
+    let mut recording = interpret(calls.all, format, options)?;
+    match &mut recording {
+        Recording::Operations(history) => history.skipped = skipped,
+        Recording::Transactions(histories) => histories[0].skipped = skipped,
+    }
+    Ok(recording)
+}
+
+/// Detects the workload, and converts the calls for its checker.
+fn interpret(
+    calls: Vec<Call>,
+    format: &'static str,
+    options: &Options,
+) -> Result<Recording, ReadError> {
     if calls.is_empty() {
         let cause = "the file has no client operations; expected events whose type is invoke";
         return Err(ReadError::of_file(cause));
@@ -343,6 +390,24 @@ fn is_keyed(calls: &[Call]) -> Result<bool, ReadError> {
     }
 }
 
+/// Refuses a history in which only some operations name their key, because the others would be
+/// checked as a register of their own.
+fn check_named_keys(calls: &[Call], is_keyed: bool) -> Result<(), ReadError> {
+    let has_key = |call: &Call| !call.key.is_null();
+    let (stray, cause) = if is_keyed {
+        let has_two = |call: &&Call| has_key(call) && call.key != call.invoked_value[0];
+        let cause = "this has a key, but its value reads as [key value] too";
+        (calls.iter().find(has_two), cause)
+    } else if is_mostly(calls, has_key) {
+        let cause = "this has no key, but most operations have one, as in 3 :invoke :read x nil";
+        (calls.iter().find(|call| !has_key(call)), cause)
+    } else {
+        let cause = "this has a key and a value, but other operations have only a value";
+        (calls.iter().find(|call| has_key(call)), cause)
+    };
+    stray.map_or(Ok(()), |call| Err(ReadError::at(call.source.line, cause)))
+}
+
 fn read_operations(
     calls: Vec<Call>,
     format: &'static str,
@@ -353,6 +418,7 @@ fn read_operations(
         return Err(call.unknown_function());
     }
     let is_keyed = is_keyed(&calls)?;
+    check_named_keys(&calls, is_keyed)?;
     let mut history = Operations::new(format, model, options);
     let mut failed = Vec::new();
     for call in calls {
@@ -420,6 +486,11 @@ fn operation(call: &Call, model: Model, is_keyed: bool) -> Result<Operation, Str
             value: to_stored("value", value)?,
         },
     };
+    if !is_read && !call.invoked_value.is_null() && *call.value() != call.invoked_value {
+        let line = call.source.line;
+        let allowed = format!("{}, as invoked on line {line}", brief(&call.invoked_value));
+        return Err(refusal("value", call.value(), &allowed));
+    }
     Ok(Operation {
         client: 0,
         key: key.to_string(),

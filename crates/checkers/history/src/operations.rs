@@ -9,6 +9,7 @@ use faultline_linearizability::{Action, Model, Operation, Value as Held, Verdict
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::stats::Skipped;
 use crate::syntax::json;
 use crate::value::{SCALARS, brief, called, refusal, scalar, whole};
 use crate::{Initial, Options, ReadError, Source, Stats};
@@ -32,6 +33,7 @@ pub struct Operations {
     pub(crate) sources: Vec<Source>,
     /// Operations that are known not to have happened. They are shown, but not checked.
     pub(crate) failed: Vec<(Operation, Source)>,
+    pub(crate) skipped: Skipped,
 }
 
 /// The result of [`Operations::check`]. It serialises to the JSON report.
@@ -64,6 +66,7 @@ impl Operations {
             all: Vec::new(),
             sources: Vec::new(),
             failed: Vec::new(),
+            skipped: Skipped::default(),
         }
     }
 
@@ -106,6 +109,7 @@ impl Operations {
         Stats::of_operations(
             all.map(|(outcome, operation)| (outcome, self.name(&operation.action))),
         )
+        .with_skipped(self.skipped)
     }
 
     fn name(&self, action: &Action) -> &'static str {

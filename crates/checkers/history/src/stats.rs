@@ -14,8 +14,30 @@ pub struct Stats {
     counts: Counts,
     nothing_succeeded: bool,
     never_succeeded: Vec<&'static str>,
+    #[serde(rename = "skipped_lines", skip_serializing_if = "Option::is_none")]
+    skipped: Option<SkippedLines>,
     #[serde(skip)]
     is_of_transactions: bool,
+}
+
+/// The lines of a log that are not events.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Skipped(Option<SkippedLines>);
+
+#[derive(Clone, Copy, Debug, Serialize)]
+struct SkippedLines {
+    count: usize,
+    first: usize,
+}
+
+impl Skipped {
+    pub(crate) fn add(&mut self, line: usize) {
+        let lines = self.0.get_or_insert(SkippedLines {
+            count: 0,
+            first: line,
+        });
+        lines.count += 1;
+    }
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -59,8 +81,14 @@ impl Stats {
             nothing_succeeded: counts.ok == 0,
             never_succeeded: has_succeeded.into_keys().collect(),
             counts,
+            skipped: None,
             is_of_transactions,
         }
+    }
+
+    pub(crate) fn with_skipped(mut self, skipped: Skipped) -> Self {
+        self.skipped = skipped.0;
+        self
     }
 
     /// Whether no operation succeeded, or no transaction committed.
@@ -73,7 +101,7 @@ impl Stats {
         &self.never_succeeded
     }
 
-    /// The counts, as a sentence.
+    /// The counts in words, with those of any lines that were skipped.
     pub fn sentence(&self) -> String {
         let Counts {
             ok,
@@ -85,7 +113,16 @@ impl Stats {
         } else {
             "Operations"
         };
-        format!("{noun}: {ok} ok, {failed} failed, {indeterminate} indeterminate.")
+        let skipped = match self.skipped {
+            None => String::new(),
+            Some(SkippedLines { count: 1, first }) => {
+                format!(" Skipped 1 line that is not an event (line {first}).")
+            }
+            Some(SkippedLines { count, first }) => {
+                format!(" Skipped {count} lines that are not events (the first is line {first}).")
+            }
+        };
+        format!("{noun}: {ok} ok, {failed} failed, {indeterminate} indeterminate.{skipped}")
     }
 
     /// A sentence on what the verdict does not cover; `None` if every kind of operation succeeded.

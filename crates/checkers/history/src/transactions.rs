@@ -11,6 +11,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::operations::OWN_FORMAT;
+use crate::stats::Skipped;
 use crate::syntax::json;
 use crate::value::{SCALARS, brief, called, refusal, scalar, shortened, whole};
 use crate::{Initial, Options, ReadError, Source, Stats};
@@ -34,6 +35,7 @@ pub struct Transactions {
     pub(crate) sources: Vec<Source>,
     /// Whether each key that was written is a list.
     pub(crate) lists: BTreeMap<String, bool>,
+    pub(crate) skipped: Skipped,
 }
 
 /// The result of [`Transactions::check`]. It serialises to the JSON report.
@@ -69,6 +71,7 @@ impl Transactions {
             names: Vec::new(),
             sources: Vec::new(),
             lists: BTreeMap::new(),
+            skipped: Skipped::default(),
         }
     }
 
@@ -165,6 +168,7 @@ impl Transactions {
         Stats::of_transactions(
             all.map(|transaction| (transaction.outcome, transaction.operations.iter().map(name))),
         )
+        .with_skipped(self.skipped)
     }
 
     pub(crate) fn name(&self, index: usize) -> String {

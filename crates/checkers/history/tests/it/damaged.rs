@@ -208,13 +208,10 @@ fn a_bad_first_line_is_blamed_and_not_a_later_one() {
             "process is missing",
         ),
         (
-            replace_first(&logged, ":invoke", "invoke"),
-            "this invocation is malformed",
+            replace_first(&logged, ":invoke", "Invoke"),
+            "this event is malformed",
         ),
-        (
-            replace_first(&logged, "0 ", ""),
-            "this invocation is malformed",
-        ),
+        (replace_first(&logged, "0 ", ""), "this event is malformed"),
         (
             faultline_line("put") + &faultline_line("write").repeat(2),
             "op is \"put\"",

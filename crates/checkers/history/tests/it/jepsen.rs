@@ -72,7 +72,12 @@ fn every_spelling_of_a_history_gets_the_same_verdict() {
         let expected = "Client 1's read (line 7) returned 1, which no valid order of the \
                         operations explains; 2 would have been valid. Operations: 3 ok, 0 \
                         failed, 0 indeterminate.";
-        assert_eq!(finding.text, expected, "{file}");
+        let skipped = if file.ends_with(":ok}}") {
+            " Skipped 1 line that is not an event (line 8)."
+        } else {
+            ""
+        };
+        assert_eq!(finding.text, format!("{expected}{skipped}"), "{file}");
     }
 }
 

@@ -7,6 +7,7 @@ mod jepsen;
 mod long;
 mod stats;
 mod timeline;
+mod typed;
 
 use faultline_history::timeline::{Finding, Timeline};
 use faultline_history::{Options, Recording, read};

@@ -101,8 +101,8 @@ const STEPS_MAX: usize = 24;
 pub struct Quorum {
     /// The node ID of Bob, the second client, if the scenario has one. See `Settings::bob`.
     bob: Option<NodeId>,
-    /// The versions of writes that were acknowledged; they only go up.
-    acknowledged: Latest<u32>,
+    /// The acknowledged writes, over time.
+    acknowledged: Latest<Acknowledged>,
     /// Reads that missed an acknowledged write.
     stale_reads: u64,
     /// How many reads have had each [`Outcome`].
@@ -117,13 +117,28 @@ pub struct Quorum {
     crashes: Latest<String>,
     /// The nodes that were down after the previous event.
     down: Vec<NodeId>,
-    /// The counts of successful reads and writes after the previous event.
-    last_successes: [u64; 2],
+    /// The request that the writer, and Bob, had last decided after the previous event.
+    observed: [Option<Rc<Request>>; 2],
     /// The last write and the last read that succeeded or failed.
     last_write: Option<Rc<Request>>,
     last_read: Option<Rc<Request>>,
     /// The read before the last.
     earlier_read: Option<Rc<Request>>,
+}
+
+/// The writes that had been acknowledged by some time.
+#[derive(Clone, Default)]
+struct Acknowledged {
+    last: Versioned,
+    /// This is `last`, unless a writer without its counter has reused an old version.
+    highest: Versioned,
+}
+
+impl Acknowledged {
+    /// Whether a value is the last write, or a later one that has not been acknowledged.
+    fn is_up_to_date(&self, held: &Versioned) -> bool {
+        *held == self.last || *held > self.highest
+    }
 }
 
 /// How a request has ended.
@@ -160,7 +175,7 @@ fn network_between(bob: NodeId, settings: &Settings) -> Network {
 impl Quorum {
     /// The last version that was acknowledged.
     fn version(&self) -> u32 {
-        self.acknowledged.at(Time::MAX).copied().unwrap_or(0)
+        (self.acknowledged.at(Time::MAX)).map_or(0, |writes| writes.last.version)
     }
 
     /// The newest version that has been acknowledged or read.
@@ -169,11 +184,11 @@ impl Quorum {
         self.version().max(read.unwrap_or(0))
     }
 
-    /// If a read was stale: the newer version, acknowledged before the read began, that it missed.
+    /// If a read was stale: the version, acknowledged before the read began, that it missed.
     fn missed_version(&self, request: &Request) -> Option<u32> {
         let answer = request.answer.as_ref()?;
-        let version = *self.acknowledged.at(request.started)?;
-        (request.kind == Kind::Read && answer.version < version).then_some(version)
+        let writes = self.acknowledged.at(request.started)?;
+        (request.kind == Kind::Read && !writes.is_up_to_date(answer)).then_some(writes.last.version)
     }
 
     /// Whether a read returned an older version than a read that had finished before it began.
@@ -221,13 +236,18 @@ impl Quorum {
         let Some(request) = &client.decided else {
             return;
         };
+        let observed = &mut self.observed[usize::from(id != CLIENT)];
+        if observed
+            .as_ref()
+            .is_some_and(|last| Rc::ptr_eq(last, request))
+        {
+            return;
+        }
+        *observed = Some(Rc::clone(request));
         let (last, topic) = match request.kind {
             Kind::Read => (&mut self.last_read, "read"),
             Kind::Write(_) => (&mut self.last_write, "write"),
         };
-        if last.as_ref().is_some_and(|last| Rc::ptr_eq(last, request)) {
-            return;
-        }
         let before = last.replace(Rc::clone(request));
         let now = world.now();
         let outcome = self.outcome(request);
@@ -243,6 +263,34 @@ impl Quorum {
             self.journal.update(now, topic, sentence);
         } else {
             self.journal.tell(now, sentence);
+        }
+        match (&request.kind, &request.answer) {
+            (_, None) => {}
+            (Kind::Read, Some(answer)) => self.observe_read(now, request, answer.version),
+            (Kind::Write(new), Some(_)) => self.observe_write(now, request.started, new),
+        }
+    }
+
+    fn observe_read(&mut self, now: Time, request: &Request, version: u32) {
+        let misses = self.missed_version(request).is_some();
+        self.stale_reads += u64::from(misses);
+        self.non_monotonic_reads += u64::from(!misses && self.is_non_monotonic(request));
+        if Some(&version) > self.highest_read.at(Time::MAX) {
+            self.highest_read.record(now, version);
+        }
+    }
+
+    /// Notes an acknowledged write. Of two that overlap in time, the higher counts as the last.
+    fn observe_write(&mut self, now: Time, started: Time, new: &Versioned) {
+        let highest_at = |time| self.acknowledged.at(time).map(|writes| &writes.highest);
+        if Some(new) > highest_at(now) || Some(new) <= highest_at(started) {
+            let writes = Acknowledged {
+                last: new.clone(),
+                highest: highest_at(now)
+                    .map_or(new, |highest| highest.max(new))
+                    .clone(),
+            };
+            self.acknowledged.record(now, writes);
         }
     }
 
@@ -361,12 +409,15 @@ impl System for Quorum {
             non_monotonic_reads: 0,
             crashes: Latest::default(),
             down: Vec::new(),
-            last_successes: [0; 2],
+            observed: Default::default(),
             last_write: None,
             last_read: None,
             earlier_read: None,
         };
-        let initial = settings.initial().version;
+        let initial = Acknowledged {
+            last: settings.initial(),
+            highest: settings.initial(),
+        };
         system.acknowledged.record(Time::ZERO, initial);
         let node_count = settings.n + 1 + u32::from(system.bob.is_some());
         (system, World::new(settings, node_count, network, seed))
@@ -446,32 +497,6 @@ impl System for Quorum {
         for id in [CLIENT].into_iter().chain(self.bob) {
             self.observe_decision(world, id);
         }
-        let now = world.now();
-        let answered = ["reads_ok", "writes_ok"].map(|name| world.counter(name));
-        let has_read = answered[0] != self.last_successes[0];
-        let id = self.bob.filter(|_| has_read).unwrap_or(CLIENT);
-        if answered != self.last_successes
-            && let Node::Client(client) = world.node(id)
-            && let Some(request) = &client.decided
-        {
-            match &request.kind {
-                Kind::Read => {
-                    let misses = self.missed_version(request).is_some();
-                    self.stale_reads += u64::from(misses);
-                    self.non_monotonic_reads +=
-                        u64::from(!misses && self.is_non_monotonic(request));
-                    let version = request.answer.as_ref().map_or(0, |answer| answer.version);
-                    if Some(&version) > self.highest_read.at(Time::MAX) {
-                        self.highest_read.record(now, version);
-                    }
-                }
-                Kind::Write(new) if new.version > self.version() => {
-                    self.acknowledged.record(now, new.version);
-                }
-                Kind::Write(_) => {}
-            }
-        }
-        self.last_successes = answered;
         let latest = [&self.last_read, &self.last_write].map(Option::as_deref);
         self.availability.record(world, latest);
     }
@@ -487,7 +512,11 @@ impl System for Quorum {
             "acknowledged_kept",
             "The last acknowledged write is on at least one disk",
             FaultKind::BUT_EMPTY,
-            |run| replica_values(run).any(|stored| stored.version >= run.system.version()),
+            |run| {
+                let writes = run.system.acknowledged.at(Time::MAX);
+                writes
+                    .is_none_or(|writes| replica_values(run).any(|held| writes.is_up_to_date(held)))
+            },
         );
         monitor.eventually_within(
             "a_read_succeeds",

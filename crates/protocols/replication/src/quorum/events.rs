@@ -19,13 +19,15 @@ pub(super) fn decision(
     let needed = request.needed;
     let Some(answer) = &request.answer else {
         return match (&request.kind, count < needed) {
+            (Kind::Read, _) if request.next_write.is_some() => {
+                "A write fails, because the read that must find its version has no quorum.".into()
+            }
             (Kind::Read, true) => format!("A read fails with {count} of {needed} replies."),
             (Kind::Read, false) => "A read fails because it cannot write its value back.".into(),
-            (Kind::Write(new), true) => format!(
+            (Kind::Write(new), _) => format!(
                 "The write of {} fails with {count} of {needed} acks.",
                 settings.name_of(new)
             ),
-            (Kind::Write(_), false) => "A write fails because its version is out of date.".into(),
         };
     };
     let client = match system.bob {

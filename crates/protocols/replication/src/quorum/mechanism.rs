@@ -242,7 +242,6 @@ fn outcome(run: &Scene<Quorum>, request: &Request) -> (String, bool) {
     let name = |stored| run.config().name_of(stored);
     let failure = match (&request.kind, &request.answer) {
         (Kind::Write(new), Some(_)) => return (format!("stored {}", name(new)), false),
-        (Kind::Write(_), None) if count >= needed => "had an outdated version".to_owned(),
         (Kind::Write(_), None) => format!("failed: {count} of {needed} acks"),
         (Kind::Read, None) if count >= needed => "failed to write back".to_owned(),
         (Kind::Read, None) => format!("failed: {count} of {needed} replies"),

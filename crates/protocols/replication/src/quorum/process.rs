@@ -5,7 +5,8 @@
 //!
 //! 1. To write, the client takes the next version number and sends the value to every replica. The
 //!    write succeeds once W of them, a *write quorum*, have acknowledged it.
-//! 2. A replica stores a value only if its version is higher than the one that it holds.
+//! 2. A replica stores a value only if its version is higher than the one that it holds. Between
+//!    equal versions, the greater value wins.
 //! 3. To read, the client asks every replica. It returns the value with the highest version among
 //!    the first R replies, a *read quorum*.
 //! 4. A request that has no quorum by its timeout fails. A failed write is not undone.
@@ -33,7 +34,11 @@
 //!
 //! - Only one client writes, so a counter orders the versions. Some scenarios call that client
 //!   Alice, and leave the reads to Bob.
-//! - Disks survive crashes. Each replica keeps its value on disk, and the writer its counter.
+//! - The replicas' disks survive crashes.
+//! - The writer keeps its counter on disk. Once it has lost that, a failed write with any version
+//!   may still be on some replica. It therefore reads a quorum before every later write, and takes
+//!   the next version after the newest, as each of several writers would in Lynch and Shvartsman's
+//!   extension of rule 5.
 //! - Messages may be lost, delayed, reordered or duplicated. That can make a request fail, but does
 //!   not affect the guarantee.
 
@@ -41,10 +46,11 @@ use std::fmt::{self, Display};
 use std::rc::Rc;
 
 use faultline_derive::Payload;
-use faultline_sim::{NodeId, Outbox, Process, Span};
+use faultline_linearizability::Action;
+use faultline_sim::{NodeId, OperationId, Outbox, Process, Span};
 use faultline_view::Label;
 
-use super::request::{Kind, Origin, Request, WriteBack};
+use super::request::{Kind, Origin, PendingWrite, Request, WriteBack};
 use super::roaming::Route;
 use super::settings::Settings;
 
@@ -55,8 +61,9 @@ pub const KEY: &str = "my_key";
 /// The interval between attempts to deliver hints.
 const HAND_OFF_EVERY: Span = Span::from_secs(1);
 
-/// A value with its version number, which every write increments. Version 0 means no value.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Payload)]
+/// A value with its version number, which every write increments. Version 0 means no value. The
+/// order is that of rule 2.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Payload)]
 pub struct Versioned {
     pub version: u32,
     pub value: Label,
@@ -116,6 +123,8 @@ pub struct Disk {
     pub held: Versioned,
     /// The highest version that the client has issued or seen.
     pub issued: u32,
+    /// Whether `issued` has counted every write since the start. An empty disk has not.
+    pub is_counter_intact: bool,
     /// The client's hints: for each replica, the newest write that it missed.
     pub hints: Vec<(NodeId, Versioned)>,
 }
@@ -223,7 +232,7 @@ impl Process for Node {
 
 /// Rule 2. Returns the version that the replica holds afterwards.
 fn store(new: Versioned, out: &mut Outbox<'_, Node>) -> u32 {
-    if new.version > out.disk().held.version {
+    if new > out.disk().held {
         out.write_disk(|disk| disk.held = new);
     }
     out.disk().held.version
@@ -263,7 +272,10 @@ impl Client {
 
     /// Starts the writer for the first time. `initial` is the value that every replica holds.
     fn start_with(&mut self, initial: Versioned, out: &mut Outbox<'_, Node>) {
-        out.write_disk(|disk| disk.issued = initial.version);
+        out.write_disk(|disk| {
+            disk.issued = initial.version;
+            disk.is_counter_intact = true;
+        });
         // The linearizability checker sees the initial value as a first write.
         let action = Kind::Write(initial).action(None);
         let operation = out.begin_operation(KEY, action.clone());
@@ -279,20 +291,50 @@ impl Client {
         }
     }
 
-    /// Rules 1 and 3: sends a request to every replica.
+    /// Begins a read or a write.
     pub(super) fn begin(&mut self, command: Command, origin: Origin, out: &mut Outbox<'_, Node>) {
-        let kind = match command {
-            Command::Read => Kind::Read,
-            Command::Write { value } => {
-                // Save the counter before sending, so that a restart cannot reuse the version.
-                let version = out.disk().issued.saturating_add(1);
-                out.write_disk(|disk| disk.issued = version);
-                Kind::Write(Versioned { version, value })
-            }
+        let Command::Write { value } = command else {
+            return self.read(None, origin, out);
         };
+        let action = Action::Write {
+            value: Some(value.to_string()),
+        };
+        let write = PendingWrite {
+            value,
+            started: out.now(),
+            operation: out.begin_operation(KEY, action),
+        };
+        if out.disk().is_counter_intact {
+            self.write(write, origin, out);
+        } else {
+            self.read(Some(write), origin, out);
+        }
+    }
+
+    fn read(&mut self, next: Option<PendingWrite>, origin: Origin, out: &mut Outbox<'_, Node>) {
+        let operation = out.begin_operation(KEY, Kind::Read.action(None));
+        self.send(Kind::Read, operation, origin, out).next_write = next;
+    }
+
+    fn write(&mut self, write: PendingWrite, origin: Origin, out: &mut Outbox<'_, Node>) {
+        // Save the counter before sending, so that a restart cannot reuse the version.
+        let version = out.disk().issued.saturating_add(1);
+        out.write_disk(|disk| disk.issued = version);
+        let value = write.value;
+        let kind = Kind::Write(Versioned { version, value });
+        self.send(kind, write.operation, origin, out).started = write.started;
+    }
+
+    /// Rules 1 and 3: sends a request to every replica.
+    fn send(
+        &mut self,
+        kind: Kind,
+        operation: OperationId,
+        origin: Origin,
+        out: &mut Outbox<'_, Node>,
+    ) -> &mut Request {
         self.requests = self.requests.wrapping_add(1);
         let request = self.requests;
-        let operation = out.begin_operation(KEY, kind.action(None));
         let sent = out.config().n;
         let is_roaming = out.config().is_roaming();
         let route = is_roaming.then(|| Route::draw(&kind, sent, out.random()));
@@ -312,7 +354,7 @@ impl Client {
             Kind::Read => settings.r,
             Kind::Write(_) => settings.w,
         };
-        self.open.push(Request {
+        self.open.push_mut(Request {
             number: request,
             kind,
             started: out.now(),
@@ -321,11 +363,11 @@ impl Client {
             replies: Vec::with_capacity(sent as usize),
             write_back: None,
             answer: None,
-            refused: false,
+            next_write: None,
             origin,
             timer: out.set_timer(Timer::Timeout { request }, timeout),
             operation,
-        });
+        })
     }
 
     fn position(&self, number: u32) -> Option<usize> {
@@ -339,14 +381,16 @@ impl Client {
         let Some(index) = self.position(number) else {
             return;
         };
-        self.recover_counter(held.version, out);
+        if held.version > out.disk().issued {
+            out.write_disk(|disk| disk.issued = held.version);
+        }
         let request = &mut self.open[index];
         // The network may deliver a reply twice.
         if request.in_quorum(from).is_some() {
             return;
         }
         request.replies.push((from, held));
-        if request.replies.len() as u32 == request.needed && !request.refused {
+        if request.replies.len() as u32 == request.needed {
             match request.kind.clone() {
                 Kind::Read if out.config().write_back => return self.write_back(index, out),
                 Kind::Read => request.answer = Some(request.newest()),
@@ -377,7 +421,7 @@ impl Client {
         let request = &mut self.open[index];
         let number = request.number;
         let new = request.newest();
-        let is_newest = |(_, held): &&(NodeId, Versioned)| held.version == new.version;
+        let is_newest = |(_, held): &&(NodeId, Versioned)| *held == new;
         let holders = request.replies.iter().filter(is_newest);
         let holders: Vec<NodeId> = holders.map(|(node, _)| *node).collect();
         if (holders.len() as u32) < out.config().w {
@@ -436,26 +480,20 @@ impl Client {
         self.close_if_complete(number, out);
     }
 
-    /// Recovers the version counter of a client that lost its disk. A reply with a version above
-    /// the counter shows that the open writes may be too old for the replicas to keep, so they must
-    /// fail. This is a best effort: a write that reuses exactly the replicas' version goes
-    /// unnoticed, and is acknowledged without being stored.
-    fn recover_counter(&mut self, version: u32, out: &mut Outbox<'_, Node>) {
-        if version > out.disk().issued {
-            out.write_disk(|disk| disk.issued = version);
-            for request in &mut self.open {
-                request.refused |= request.kind != Kind::Read;
-            }
-        }
-    }
-
     /// Completes a request that has succeeded or failed.
     fn decide(&mut self, request: Request, out: &mut Outbox<'_, Node>) {
         request.record_outcome(out);
         let request = Rc::new(request);
         self.decided = Some(Rc::clone(&request));
+        if let Some(write) = &request.next_write {
+            if request.answer.is_some() {
+                return self.write(write.clone(), request.origin, out);
+            }
+            out.count("writes_failed", 1);
+        }
         if request.origin == Origin::Workload {
-            self.continue_workload(&request.kind, out);
+            let was_write = request.kind != Kind::Read || request.next_write.is_some();
+            self.continue_workload(was_write, out);
         }
     }
 
@@ -535,7 +573,7 @@ impl Client {
 fn read_repair(request: &Request, out: &mut Outbox<'_, Node>) {
     let new = request.newest();
     for (node, held) in &request.replies {
-        if held.version < new.version {
+        if *held < new {
             let new = new.clone();
             out.send(*node, Message::Repair { new });
             out.count("repairs", 1);

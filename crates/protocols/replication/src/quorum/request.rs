@@ -4,6 +4,7 @@ use std::fmt::{self, Display};
 
 use faultline_linearizability::Action;
 use faultline_sim::{NodeId, OperationId, Outbox, Time, TimerId};
+use faultline_view::Label;
 
 use super::process::{Node, Versioned};
 
@@ -51,6 +52,14 @@ pub(super) struct WriteBack {
     pub holders: Vec<NodeId>,
 }
 
+/// A write that has no version yet.
+#[derive(Clone, Debug)]
+pub(super) struct PendingWrite {
+    pub value: Label,
+    pub started: Time,
+    pub operation: OperationId,
+}
+
 /// A read or a write, from its start until every replica has replied or it times out.
 #[derive(Clone, Debug)]
 pub struct Request {
@@ -67,8 +76,8 @@ pub struct Request {
     pub(super) write_back: Option<WriteBack>,
     /// The value read or written, once the request has succeeded.
     pub answer: Option<Versioned>,
-    /// Whether a write must fail because a replica holds a version above the client's counter.
-    pub(super) refused: bool,
+    /// The write that waits for this read to find the newest version.
+    pub(super) next_write: Option<PendingWrite>,
     pub origin: Origin,
     pub(super) timer: TimerId,
     pub(super) operation: OperationId,
@@ -97,8 +106,7 @@ impl Request {
     /// The value with the highest version among the replies.
     pub fn newest(&self) -> Versioned {
         let held = self.replies.iter().map(|(_, held)| held);
-        let newest = held.max_by_key(|held| held.version);
-        newest.cloned().unwrap_or_default()
+        held.max().cloned().unwrap_or_default()
     }
 
     /// Adds a request that has just succeeded or failed to the metrics and, if it succeeded, ends
@@ -123,11 +131,6 @@ impl Request {
 impl Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (letter, verb, at) = match &self.kind {
-            Kind::Write(new) if self.refused => {
-                let version = new.version;
-                let why = "is older than what the nodes hold";
-                return write!(f, "Result: FAILURE. Version {version} {why}.");
-            }
             Kind::Read => ("R", "Got", "from"),
             Kind::Write(_) => ("W", "Stored", "on"),
         };

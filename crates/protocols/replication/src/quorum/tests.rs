@@ -170,13 +170,71 @@ fn a_client_without_its_disk_learns_its_counter_and_overwrites_nothing() {
         ("6s", "write four"),
         ("8s", "read"),
     ];
-    // The first write after the client loses its disk is refused, because the replicas hold a newer
-    // version.
-    let expected = [("writes_failed", 1.0), ("writes_ok", 3.0), ("version", 4.0)];
+    let expected = [("writes_failed", 0.0), ("writes_ok", 4.0), ("version", 5.0)];
     let lab = run_and_check(&[MANUAL], &commands, 42, &expected);
-    let refused = "Result: FAILURE. Version 1 is older than what the nodes hold.\n";
-    assert!(lab.text().contains(refused), "{}", lab.text());
+    assert_eq!(last_read(&lab).as_deref(), Some("four"));
     assert!(!is_violated(&lab, "no_stale_read"));
+}
+
+fn last_read(lab: &Lab) -> Option<String> {
+    let Action::Read { result } = lab.operations().pop()?.action else {
+        return None;
+    };
+    result
+}
+
+#[test]
+fn the_first_write_without_a_counter_is_stored_or_else_fails() {
+    let mut commands = vec![("1s", "restart client --empty"), ("2s", "write a")];
+    commands.push(("4s", "read"));
+    let lab = run_and_check(&[MANUAL], &commands, 1, &[("version", 2.0)]);
+    assert_eq!(last_read(&lab).as_deref(), Some("a"));
+
+    commands.insert(0, ("0.5s", "crash 2"));
+    let expected = [("writes_failed", 1.0), ("node.1.version", 1.0)];
+    run_and_check(&[MANUAL, ("r", "3"), ("w", "1")], &commands, 1, &expected);
+}
+
+#[test]
+fn a_write_that_reuses_a_version_and_is_lost_violates_both_invariants() {
+    // Only node 1 has the first write, and the read for the second's version asks only node 2.
+    let commands = [
+        ("0.5s", "crash 2"),
+        ("1s", "write b"),
+        ("2s", "restart client --empty"),
+        ("2s", "restart 2"),
+        ("2s", "pause 1"),
+        ("3s", "write a"),
+        ("5s", "resume 1"),
+        ("6s", "restart 2 --empty"),
+        ("6s", "crash 2"),
+        ("7s", "read"),
+    ];
+    let params = [MANUAL, ("n", "2"), ("r", "1"), ("w", "1")];
+    let lab = run_and_check(
+        &params,
+        &commands,
+        1,
+        &[("writes_ok", 2.0), ("version", 2.0)],
+    );
+    assert_eq!(last_read(&lab).as_deref(), Some("b"));
+    assert!(is_violated(&lab, "no_stale_read") && is_violated(&lab, "acknowledged_kept"));
+}
+
+#[test]
+fn with_write_back_a_writer_that_keeps_losing_its_disk_stays_linearizable() {
+    let commands = ["2s", "4.3s", "7.1s", "9s"].map(|at| (at, "restart client --empty"));
+    for seed in seeds(20, 2_000) {
+        let lab = run_and_check(&[LOSSY, ("write_back", "on")], &commands, seed, &[]);
+        assert_eq!(
+            lab.judge_all(),
+            Some(Verdict::Linearizable),
+            "{}",
+            replay(&lab)
+        );
+        assert!(!is_violated(&lab, "no_stale_read"), "{}", replay(&lab));
+        assert!(!is_violated(&lab, "acknowledged_kept"), "{}", replay(&lab));
+    }
 }
 
 /// The clients' history is recorded for a checker that knows nothing of quorums.

@@ -3,7 +3,7 @@
 use faultline_sim::{Outbox, Span};
 
 use super::process::{Client, Command, Node, Timer};
-use super::request::{Kind, Origin};
+use super::request::Origin;
 use super::roaming::WRITE_EVERY;
 
 /// The delay before the first request.
@@ -36,8 +36,8 @@ impl Client {
     }
 
     /// Begins or schedules the next request, once one of the workload's own has finished.
-    pub(super) fn continue_workload(&mut self, finished: &Kind, out: &mut Outbox<'_, Node>) {
-        if out.config().is_roaming() && *finished != Kind::Read {
+    pub(super) fn continue_workload(&mut self, was_write: bool, out: &mut Outbox<'_, Node>) {
+        if out.config().is_roaming() && was_write {
             return self.begin(Command::Read, Origin::Workload, out);
         }
         let Some([before_write, before_read]) = out.config().workload() else {

@@ -132,7 +132,7 @@ test("the download has every step, and no text that a spreadsheet would run", ()
     '1970-01-01T00:00:00Z,06,goal,2,step,"A ""goal"", step",3,2,4,1,1,0,8,Stale,2',
     "",
   ]);
-  for (const formula of ["=1+1", "+1", "-1", "@SUM(A1)", " =1"]) {
+  for (const formula of ["=1+1", "+1", "-1", "@SUM(A1)", " =1", "＝1+1", " ＠A1"]) {
     assert.ok(lines(formula)[2].endsWith(`,'${formula},2`), formula);
   }
   assert.ok(lines("a;=1")[2].endsWith(',"a;=1",2'));

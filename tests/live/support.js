@@ -3,11 +3,7 @@
 /** @import { Place } from "../../static/live/member-store.js" */
 /** @import { Announcement, Receipt, Shown } from "../../static/live/types.js" */
 
-import { webcrypto } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-
-// Node.js 18 does not have it as a global.
-if (!globalThis.crypto) Object.assign(globalThis, { crypto: webcrypto });
 
 /**
  * Returns a function that draws whole numbers below its argument, from Lehmer's generator.

@@ -15,7 +15,7 @@ const COLUMNS =
  * @param {string | number | undefined} value
  */
 function field(value = "") {
-  const text = String(value).replace(/^(?=\s*[=+\-@]|[\t\r])/, "'");
+  const text = String(value).replace(/^(?=\s*[=+\-@＝＋－＠]|[\t\r\n])/, "'");
   // Some spreadsheets also split at semicolons and tabs.
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

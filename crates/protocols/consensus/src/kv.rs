@@ -148,7 +148,8 @@ impl System for Kv {
         /// 1 while the history of operations is linearizable, else 0.
         "linearizable" = run.system.history.is_linearizable() == Some(true);
 
-        /// 1 if the linearizability checker ran out of budget: the history may be right or wrong.
+        /// 1 if the linearizability checker ran out of budget, or the run outlasted its recorded
+        /// history: the run may be right or wrong.
         "undecided" = run.system.history.is_linearizable().is_none();
 
         /// Completed operations in the part of the history that is linearizable.
@@ -251,8 +252,7 @@ impl System for Kv {
         self.split_at = is_split.then(|| self.split_at.unwrap_or(world.now()));
         self.commits.observe(world);
         self.leadership.observe(world);
-        self.history
-            .observe(world.operations(), world.counter("answered"));
+        self.history.follow(world, world.counter("answered"));
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
@@ -300,6 +300,7 @@ impl System for Kv {
     /// The nodes' log lines, and the linearizability verdict.
     fn text(run: &Scene<Self>) -> String {
         let verdict = match run.system.history.is_linearizable() {
+            None if run.is_history_full() => "Undecided: the run outlasted its recorded history.",
             None => "Undecided: the linearizability checker ran out of budget.",
             Some(true) => "One order explains every answer.",
             Some(false) => "An answer fits no order of all questions.",

@@ -217,7 +217,8 @@ impl System for Transactions {
         /// otherwise 0.
         "serializable" = run.system.history.is_serializable() == Some(true);
 
-        /// 1 if the serializability checker ran out of budget, so that a 0 above proves nothing.
+        /// 1 if the serializability checker ran out of budget or of recorded transactions, so that
+        /// a 0 above proves nothing.
         "undecided" = run.system.history.is_serializable().is_none();
 
         /// The sum of all balances.

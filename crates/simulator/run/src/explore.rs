@@ -21,7 +21,7 @@ mod workloads;
 
 use std::collections::{BTreeSet, VecDeque};
 
-use faultline_runtime::commands::{Names, fault_text};
+use faultline_runtime::commands::Names;
 use faultline_runtime::text::listed;
 use faultline_runtime::{Lab, PropertyReport};
 use faultline_sim::{Fault, FaultKind, Link, Span, Time};
@@ -399,8 +399,12 @@ impl Exploration {
     }
 
     fn commands(&self, plan: &Plan) -> Vec<(u64, String)> {
-        let text =
-            |(at, fault): &(Time, Fault)| (at.as_nanos(), fault_text(fault, Names(&self.names)));
+        let text = |(at, fault): &(Time, Fault)| {
+            (
+                at.as_nanos(),
+                random::command_text(fault, Names(&self.names)),
+            )
+        };
         let mut commands = self.workloads[plan.workload].clone();
         commands.extend(plan.faults.iter().chain(&self.repairs(plan)).map(text));
         commands.sort_by_key(|(at, _)| *at);

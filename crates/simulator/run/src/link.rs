@@ -242,7 +242,7 @@ impl Run {
 /// Serialises and compresses a run or a story into a versioned, URL-safe code.
 pub fn encode(value: &impl Serialize) -> Result<String, LinkError> {
     // Plain data, which postcard can always write.
-    let bytes = postcard::to_allocvec(value).unwrap_or_default();
+    let bytes = postcard::to_vec(value).unwrap_or_default();
     if bytes.len() > MAX_RUN_BYTES {
         return Err(LinkError::TooLarge);
     }
@@ -274,7 +274,7 @@ pub fn decode(code: &str) -> Result<(u64, Vec<u8>), LinkError> {
 pub fn from_bytes<T: DeserializeOwned + Serialize>(bytes: &[u8]) -> Result<T, LinkError> {
     let value: T = postcard::from_bytes(bytes).map_err(|_| LinkError::NotARun)?;
     // Reject trailing bytes and non-canonical numbers, which the encoder never writes.
-    if postcard::to_allocvec(&value).unwrap_or_default() != bytes {
+    if postcard::to_vec(&value).unwrap_or_default() != bytes {
         return Err(LinkError::NotARun);
     }
     Ok(value)

@@ -69,6 +69,9 @@ pub struct ProgramError {
     /// The program's own stack frames at the error, outermost first. Empty for a syntax error.
     #[serde(default)]
     pub traceback: Vec<StackFrame>,
+    /// Whether the message ends in advice about a slip. Only the engine's own caller needs this.
+    #[serde(skip)]
+    pub has_advice: bool,
 }
 
 impl ProgramError {

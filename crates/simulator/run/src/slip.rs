@@ -31,12 +31,6 @@ pub struct Slip {
     pub controls: Vec<String>,
 }
 
-impl Slip {
-    /// The prefix of every piece of advice. The error type is stored and cannot gain a field, so
-    /// this prefix is the only way to tell that an error's message includes advice.
-    pub const OPENING: &str = "On line ";
-}
-
 /// Text with a full stop, unless it ends in a question or in code such as `if n != 0:`.
 pub fn with_stop(text: &str) -> String {
     let text = text.trim_end();

@@ -88,8 +88,9 @@ impl<'a> Cell<'a> {
 
 fn write_text(text: &str, out: &mut String) {
     // Include the full-width forms, which a Japanese spreadsheet also treats as formulas.
-    let is_formula =
-        text.starts_with(['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠']);
+    // A spreadsheet may trim a cell before it looks for one.
+    let is_formula = text.starts_with(['\t', '\r', '\n'])
+        || (text.trim_start()).starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
     // Some spreadsheets also split cells at semicolons and tabs, where a formula could begin.
     if !is_formula && !text.contains([',', ';', '\t', '"', '\r', '\n']) {
         out.push_str(text);
@@ -140,6 +141,8 @@ mod tests {
             ("say \"hi\"", "\"say \"\"hi\"\"\""),
             ("two\r\nlines", "\"two\r\nlines\""),
             ("=1+1", "\"'=1+1\""),
+            (" =1+1", "\"' =1+1\""),
+            ("\u{3000}＝1+1", "\"'\u{3000}＝1+1\""),
             ("+1", "\"'+1\""),
             ("-1", "\"'-1\""),
             ("@SUM(A1)", "\"'@SUM(A1)\""),

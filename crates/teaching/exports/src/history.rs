@@ -2,7 +2,10 @@
 
 use faultline_input::records::HistoryLine;
 use faultline_linearizability::{Action, Model, Operation};
+use faultline_sim::Time;
 use faultline_systems::Lab;
+use faultline_systems::judge::TRANSACTIONS_MAX;
+use faultline_systems::text::grouped;
 use serde_json::{Value, json};
 
 use crate::{ExportError, transactions, write_json_line};
@@ -35,6 +38,14 @@ fn record(operation: &Operation, model: Model) -> HistoryLine {
 
 pub(crate) fn text(lab: &Lab) -> Result<String, ExportError> {
     let transactions = lab.transactions();
+    let full = |count: usize, noun, start| ExportError::HistoryFull {
+        most: grouped(count as u64),
+        noun,
+        at: Time::from_nanos(start),
+    };
+    if let Some(last) = transactions.get(TRANSACTIONS_MAX - 1) {
+        return Err(full(TRANSACTIONS_MAX, "transactions", last.start));
+    }
     if !transactions.is_empty() {
         let mut out = String::new();
         let id = format!("{} seed {}", lab.info().name, lab.seed());
@@ -42,6 +53,9 @@ pub(crate) fn text(lab: &Lab) -> Result<String, ExportError> {
         return Ok(out);
     }
     let operations = lab.operations();
+    if let Some(last) = operations.last().filter(|_| lab.kernel().is_history_full()) {
+        return Err(full(operations.len(), "operations", last.start));
+    }
     let Some(model) = lab.info().store.filter(|_| !operations.is_empty()) else {
         return Err(ExportError::NoOperations);
     };

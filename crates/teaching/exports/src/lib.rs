@@ -110,6 +110,20 @@ pub enum ExportError {
          quorum"
     )]
     NoOperations,
+    /// The run has outlasted its recorded history, and a checker would pass the rest unseen.
+    #[error(
+        "a history holds at most {most} {noun}, and this run's was full at {}; end the run before \
+         then",
+        in_seconds(*.at)
+    )]
+    HistoryFull {
+        /// The limit, in digits.
+        most: String,
+        /// What it counts.
+        noun: &'static str,
+        /// When the last that was recorded began.
+        at: Time,
+    },
     /// The run could not be rebuilt for replay.
     #[error("the run could not be restarted: {0}")]
     Again(#[from] RunError),

@@ -50,7 +50,7 @@ struct Rollout {
 pub(super) fn diagram(run: &Scene<Canary>) -> Mechanism {
     let last = run.disk(COORDINATOR).log.last().copied();
     let status = last.map(|(_, status)| status);
-    let coordinator = Some(run.node(COORDINATOR)).filter(|_| !run.is_down(COORDINATOR));
+    let coordinator = (!run.is_down(COORDINATOR)).then(|| run.node(COORDINATOR));
     let member = |id: NodeId| {
         let disk = run.disk(id);
         let mut log: Vec<(Routing, Status)> = Vec::with_capacity(MAX_LOG_ENTRIES);

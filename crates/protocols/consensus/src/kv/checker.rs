@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use faultline_linearizability::{Action, Incremental, Model, Operation, Verdict};
+use faultline_sim::Kernel;
 
 /// The checker and its findings so far.
 #[derive(Clone, Debug)]
@@ -16,6 +17,8 @@ pub struct HistoryChecker {
     pub explained: u64,
     /// The first response that is known to make the history not linearizable.
     pub violation: Option<Violation>,
+    /// Whether the run has outlasted its recorded history.
+    is_history_full: bool,
 }
 
 impl Default for HistoryChecker {
@@ -26,6 +29,7 @@ impl Default for HistoryChecker {
             awaited: Vec::new(),
             explained: 0,
             violation: None,
+            is_history_full: false,
         }
     }
 }
@@ -45,10 +49,19 @@ pub fn value(operation: &Operation) -> Option<&str> {
 }
 
 impl HistoryChecker {
-    /// Whether the history of all keys is linearizable; `None` if the checker ran out of budget.
-    /// See [`Verdict::is_linearizable`].
+    /// Whether the history of all keys is linearizable; `None` if the checker ran out of budget
+    /// or the history is full. See [`Verdict::is_linearizable`].
     pub fn is_linearizable(&self) -> Option<bool> {
-        self.checker.verdict().is_linearizable()
+        let verdict = self.checker.verdict().is_linearizable();
+        verdict.filter(|is_linearizable| !(*is_linearizable && self.is_history_full))
+    }
+
+    /// Follows a run for as long as its operations are recorded.
+    pub fn follow(&mut self, kernel: &Kernel, response_count: u64) {
+        if !self.is_history_full {
+            self.observe(kernel.operations(), response_count);
+            self.is_history_full = kernel.is_history_full();
+        }
     }
 
     /// Feeds the checker the operations that have begun or ended since the previous call.

@@ -4,12 +4,11 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use faultline_isolation::{Action, Level, Outcome, Transaction, check};
+use faultline_runtime::judge::TRANSACTIONS_MAX;
 use faultline_sim::Time;
 
 use super::process::Id;
 
-/// Only the first transactions are checked, up to this many.
-const CHECKED_MAX: usize = 1_000;
 /// The search's budget. The checker periodically asks whether it may continue, and is stopped when
 /// it has asked this many times. This bounds work and not time, so that the verdict is the same on
 /// every computer.
@@ -43,12 +42,13 @@ impl History {
     }
 
     pub fn decide(&mut self, id: Id, record: &Rc<Transaction>) {
-        if self.all.len() < CHECKED_MAX {
+        // The replay needs no memory, so it covers the whole run.
+        self.serial = self
+            .serial
+            .take()
+            .and_then(|balances| apply(balances, record));
+        if self.all.len() < TRANSACTIONS_MAX {
             self.all.push((id, Rc::clone(record)));
-            self.serial = self
-                .serial
-                .take()
-                .and_then(|balances| apply(balances, record));
             self.search_result.take();
         }
     }
@@ -70,11 +70,15 @@ impl History {
     }
 
     /// Whether some serial order of the transactions explains every read; `None` if the checker ran
-    /// out of budget.
+    /// out of budget, or would need transactions that were not recorded.
     pub fn is_serializable(&self) -> Option<bool> {
         match self.serial {
             Some(_) => Some(true),
-            None => *self.search_result.get_or_init(|| self.search()),
+            None => {
+                let is_full = self.all.len() == TRANSACTIONS_MAX;
+                let verdict = *self.search_result.get_or_init(|| self.search());
+                verdict.filter(|is_serializable| !(*is_serializable && is_full))
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 //! The service's parameters, and the values derived from them.
 
+use std::f64::consts::GOLDEN_RATIO;
 use std::rc::Rc;
 
 use faultline_derive::{Choice, Params};
@@ -18,9 +19,6 @@ use super::process::BALANCER;
 const BASE_SERVICE_TIME: Span = Span::from_millis(1);
 /// The time that the workshop's `fib(35)` adds to that, on one core.
 const FIB_35_MS: f64 = 885.0;
-/// Each step of the load factor multiplies the time by the golden ratio, as it multiplies the calls
-/// of the recursive Fibonacci function.
-const GOLDEN_RATIO: f64 = 1.618_033_988_749_895;
 
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
@@ -291,6 +289,8 @@ fn cost(load_factor: u32) -> Span {
     if load_factor == 0 {
         return BASE_SERVICE_TIME;
     }
+    // Each step of the load factor multiplies the time by the golden ratio, as it multiplies the
+    // calls of the recursive Fibonacci function.
     let steps = |from, to| (from..to).fold(1.0, |product, _| product * GOLDEN_RATIO);
     let ms = FIB_35_MS * steps(35, load_factor) / steps(load_factor, 35);
     BASE_SERVICE_TIME + Span::from_millis(1).scaled(ms)

@@ -1,6 +1,7 @@
 //! Generates a schedule of faults at random times, without watching the run.
 
-use faultline_runtime::Lab;
+use faultline_runtime::commands::{Names, fault_text};
+use faultline_runtime::{COMMAND_CHARS_MAX, Lab};
 use faultline_sim::{Fault, FaultKind, LinkChange, NodeId, Span, Stream, Time};
 
 /// The most faults in a run.
@@ -62,6 +63,22 @@ pub fn faults(
         at += random.range(1, gap.max(1));
     }
     faults
+}
+
+/// A generated fault as a command. A random side of a large cluster's partition is cut down to the
+/// nodes that a command has room to name.
+pub fn command_text(fault: &Fault, names: Names) -> String {
+    let mut fault = fault.clone();
+    loop {
+        let text = fault_text(&fault, names);
+        match &mut fault {
+            Fault::Partition { groups } if text.chars().count() > COMMAND_CHARS_MAX => {
+                let kept = groups[0].len() * 3 / 4;
+                groups[0].truncate(kept);
+            }
+            _ => return text,
+        }
+    }
 }
 
 /// Picks a random kind, favouring those early in the list; `None` if the list is empty.

@@ -1,6 +1,6 @@
 //! One run of a search.
 
-use faultline_runtime::commands::{Names, fault_text};
+use faultline_runtime::commands::Names;
 use faultline_runtime::{Lab, PropertyState};
 use faultline_sim::{Entry, Fault, FaultKind, Purpose, Stream, Time};
 
@@ -158,6 +158,9 @@ pub(super) fn react(
 /// Inserts faults, and returns those that the system accepted.
 pub(super) fn insert_faults(lab: &mut Lab, mut faults: Vec<(Time, Fault)>) -> Vec<(Time, Fault)> {
     let names = lab.node_names();
-    faults.retain(|(at, fault)| lab.insert(*at, &fault_text(fault, Names(&names))).is_ok());
+    faults.retain(|(at, fault)| {
+        lab.insert(*at, &super::random::command_text(fault, Names(&names)))
+            .is_ok()
+    });
     faults
 }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use faultline_runtime::Lab;
-use faultline_runtime::commands::{Names, fault_text};
+use faultline_runtime::commands::Names;
 use faultline_sim::{Fault, FaultKind, NodeId, Purpose, Span, Stream, Time};
 
 use super::messages::{self, Adversary};
@@ -49,7 +49,10 @@ impl Turbulence {
         let episodes = self.episodes(lab, seed, events_max).into_iter();
         let names = lab.node_names();
         let command = |(at, fault): &(Time, Fault)| {
-            TimedCommand::new(at.as_nanos(), fault_text(fault, Names(&names)))
+            TimedCommand::new(
+                at.as_nanos(),
+                super::random::command_text(fault, Names(&names)),
+            )
         };
         episodes
             .map(|episode| episode.iter().map(command).collect())

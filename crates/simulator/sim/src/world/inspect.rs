@@ -163,6 +163,12 @@ impl Kernel {
         self.operations.all()
     }
 
+    /// Whether the run has outlasted its [history](Self::operations), which then cannot show that
+    /// the whole run was correct.
+    pub fn is_history_full(&self) -> bool {
+        self.operations.is_full()
+    }
+
     /// A hash of the run so far, equal on every platform; see
     /// [`Fingerprint`](crate::Fingerprint). The same whether or not entries are kept.
     pub fn fingerprint(&self) -> u64 {

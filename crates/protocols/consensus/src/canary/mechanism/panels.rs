@@ -35,7 +35,7 @@ pub(super) fn paint(rollout: &Rollout, area: Rect, pen: &mut Pen) {
     let log = if pen.shows("votes") { log } else { Some(votes) };
     let sections: [(Option<Rect>, Section); 3] = [
         (Some(split), traffic),
-        (Some(votes).filter(|_| pen.shows("votes")), decision),
+        (pen.shows("votes").then_some(votes), decision),
         (log.filter(|_| pen.shows("log")), logs),
     ];
     for (rect, section) in sections {

@@ -114,7 +114,10 @@ pub fn never_succeeded(history: &History, kind: &str) -> Option<Finding> {
 pub fn check_recorded(history: &History, settings: &Settings, kernel: &Kernel) -> Safety {
     let operations = kernel.operations().iter();
     let operations: Vec<Operation> = operations.map(|operation| (**operation).clone()).collect();
-    check(&operations, &|index| index, history, settings)
+    match check(&operations, &|index| index, history, settings) {
+        Safety::Kept if kernel.is_history_full() => Safety::Undecided,
+        safety => safety,
+    }
 }
 
 /// Checks linearizability. `index_of` maps an operation's index to its request's index in the

@@ -127,7 +127,10 @@ pub fn size(actor: &Actor, inside: Inside, is_terse: bool, pen: &Pen) -> (f32, f
 pub fn paint_text_background(rect: Rect, pen: &mut Pen) {
     let crosses = |pair: &[Point]| rect.is_crossed_by((pair[0], pair[1]));
     let passes = |shape: &Shape| match shape.geometry {
-        Geometry::Segments { points } => pen.list.points(points).chunks_exact(2).any(crosses),
+        Geometry::Segments { points } => {
+            let (pairs, _) = pen.list.points(points).as_chunks::<2>();
+            pairs.iter().any(|pair| crosses(pair))
+        }
         Geometry::Polyline { points, .. } => {
             shape.stroke.is_some() && pen.list.points(points).windows(2).any(crosses)
         }

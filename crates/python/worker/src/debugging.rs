@@ -29,7 +29,7 @@ pub fn record_failed(request: &[u8], heartbeat: Function) -> Vec<u8> {
         .ok()
         .and_then(|request| python(heartbeat).record_until_error(&request));
     let reply = EngineReply::Recorded(recorded.ok_or_else(ProgramError::default));
-    postcard::to_allocvec(&reply).unwrap_or_default()
+    postcard::to_vec(&reply).unwrap_or_default()
 }
 
 /// Traces one pane of a run, and returns the debugger's view at the cursor.
@@ -80,7 +80,7 @@ fn view_to_json(view: &View) -> Result<String, JsError> {
     Ok(serde_json::to_string(view)?)
 }
 
-fn decode_request(request: &[u8]) -> postcard::Result<RecordingRequest> {
+fn decode_request(request: &[u8]) -> Result<RecordingRequest, JsError> {
     let request: RecordingRequest = postcard::from_bytes(request)?;
     install(&request.system, &request.protocol);
     Ok(request)

@@ -17,7 +17,7 @@ pub fn hash_batch(request: &[u8], heartbeat: Function) -> Vec<u8> {
         .ok()
         .and_then(|batch| hash(&batch, heartbeat_clock(heartbeat)))
         .ok_or("The Python engine could not read the keys. Reload the page.");
-    postcard::to_allocvec(&reply).unwrap_or_default()
+    postcard::to_vec(&reply).unwrap_or_default()
 }
 
 fn hash(batch: &HashBatch, clock: Clock) -> Option<HashedBatch> {

@@ -103,7 +103,7 @@ pub fn answer(encoded: &[u8], progress: &js_sys::Function) -> Vec<u8> {
         }
         Err(_) => EngineReply::Unknown,
     };
-    postcard::to_allocvec(&reply).unwrap_or_default()
+    postcard::to_vec(&reply).unwrap_or_default()
 }
 
 /// Registers the protocol that came with a request. Errors are ignored, because the protocol was

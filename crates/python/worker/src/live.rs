@@ -50,7 +50,7 @@ pub fn live_until(encoded: &[u8]) -> Option<f64> {
 #[wasm_bindgen]
 pub fn position() -> Option<Vec<u8>> {
     let position = LIVE.with_borrow(|live| live.as_ref()?.position().cloned())?;
-    postcard::to_allocvec(&EngineRequest::Record(position)).ok()
+    postcard::to_vec(&EngineRequest::Record(position)).ok()
 }
 
 /// Whether a request's run passes through a position, or would if it went on for longer.
@@ -76,7 +76,7 @@ pub fn advance(encoded: &[u8], spent_ms: f64, slice_ms: f64) -> Option<Vec<u8>> 
         }),
         None => EngineReply::Unknown,
     };
-    Some(postcard::to_allocvec(&reply).unwrap_or_default())
+    Some(postcard::to_vec(&reply).unwrap_or_default())
 }
 
 /// Records a request's run for about `slice_ms`, but only up to the virtual time `until`. Returns

@@ -24,6 +24,9 @@ const EXTRA_RUNS: usize = 40;
 /// The most lines that a program may have for the weakest suspicions (`Confidence::Possible`) to be
 /// tried. A longer program is past the first exercises, and has too many operators to try changing.
 const GUESSING_LINES_MAX: usize = 80;
+/// A repair may multiply the messages of a run that already passed by this much, and add the second
+/// number. One that sends more has hidden the slip under a flood.
+const MESSAGES_ALLOWED: (u64, u64) = (3, 100);
 /// The sentence appended to advice whose repair broke no passing run, but left a run failing.
 const INSUFFICIENT_NOTE: &str = "That alone does not make the tests pass.";
 
@@ -56,6 +59,8 @@ pub(crate) struct Adviser {
     runs: usize,
     /// The best repair so far.
     best_repair: Option<Trial>,
+    /// The messages that the learner's program sends in the first run that it passes.
+    usual_messages: Option<u64>,
 }
 
 impl Adviser {
@@ -73,6 +78,7 @@ impl Adviser {
             trial: None,
             runs: 0,
             best_repair: None,
+            usual_messages: None,
         }
     }
 
@@ -99,7 +105,7 @@ impl Adviser {
         let Some((.., failure)) = &self.failed else {
             return false;
         };
-        let progress = if has_advice(failure) {
+        let progress = if failure.has_advice {
             self.try_engine_advice(runner, subject, rows)
         } else {
             self.try_next_suspect(runner, subject, rows)
@@ -118,7 +124,7 @@ impl Adviser {
         let failures = rows.iter_mut().filter_map(|row| row.failure.as_mut());
         let is_explained =
             |failure: &Failure| trial.is_sufficient || failure.rank() == failed.rank();
-        for failure in failures.filter(|failure| is_explained(failure) && !has_advice(failure)) {
+        for failure in failures.filter(|failure| is_explained(failure) && !failure.has_advice) {
             failure.found.extend([" ", &with_stop(&trial.slip.advice)]);
             // A partial repair applies only part of its advice. If it fails, do not call the advice
             // insufficient, since following all of it might have been enough.
@@ -244,6 +250,9 @@ impl Adviser {
             }
             trial.is_sufficient = false;
         }
+        if self.is_wasteful(&trial, &outcome, runner, subject, rows) {
+            return Some(());
+        }
         // A partial repair may fail any run because of the part that it leaves out.
         let is_partial = trial.slip.is_partial;
         let is_uninformative =
@@ -258,6 +267,34 @@ impl Adviser {
         // If no branch above applied, a control has passed every run. The tests then cannot tell it
         // from the repair, so the trial is dropped.
         Some(())
+    }
+
+    /// Whether the trial's latest run is the first that the learner's program passes, and the repair
+    /// made it send far more messages. A certain slip is worth repairing at any cost.
+    fn is_wasteful(
+        &mut self,
+        trial: &Trial,
+        outcome: &Outcome,
+        runner: &dyn Runner,
+        subject: &mut Subject,
+        rows: &[Row],
+    ) -> bool {
+        let has_passed = |run: &PlannedRun| run.verdict(rows) == Some(Verdict::Passed);
+        let first = self.plan.iter().position(has_passed);
+        let Some(index) = first.filter(|index| index + 1 == trial.done) else {
+            return false;
+        };
+        if trial.is_trying_control || trial.slip.confidence == Confidence::Certain {
+            return false;
+        }
+        let usual = *self.usual_messages.get_or_insert_with(|| {
+            let code = subject.code.clone();
+            self.plan[index]
+                .execute(runner, subject, rows, &code)
+                .messages
+        });
+        let (factor, extra) = MESSAGES_ALLOWED;
+        outcome.messages > factor * usual + extra
     }
 
     /// Begins the next control of a repair that passes every run. If no control is left, accepts
@@ -343,8 +380,4 @@ fn run_with_code(
     let outcome = subject.run(runner, scenario, &mut case.clone(), attempt);
     subject.code = learner_code;
     outcome
-}
-
-fn has_advice(failure: &Failure) -> bool {
-    failure.kind == Kind::Error && failure.found.contains(Slip::OPENING)
 }

@@ -36,6 +36,8 @@ pub(crate) struct Outcome {
     /// Whether the program's messages or timers multiplied, or it reached the limit on steps,
     /// memory or events. Such runs are very slow.
     pub is_exhausted: bool,
+    /// How many messages were sent.
+    pub messages: u64,
 }
 
 impl Subject {
@@ -70,6 +72,7 @@ impl Subject {
         let mut runaway = None;
         let mut is_cut_short = false;
         let mut names = Vec::new();
+        let mut messages = 0;
         let result = runner.run_or_diagnose(&request, self.suite.steps, &mut |lab| {
             has_started = true;
             if let Some((search, attempt)) = self.suite.search.as_ref().zip(attempt) {
@@ -101,6 +104,7 @@ impl Subject {
             let events = EVENTS_MAX.saturating_sub(lab.events());
             is_finished = lab.seek(until, events).reached;
             inspect(lab);
+            messages = lab.kernel().counts().sent;
             names = lab.node_names();
             let readings = Readings::of(lab);
             let mut protocol = hosted::Judge::new(lab, case.last_fault());
@@ -140,12 +144,14 @@ impl Subject {
                 // a resource limit, because it would be too slow, unless it was only the step limit
                 // of a single call.
                 let is_quick = !is_exhausted || cause == ErrorCause::CallSteps;
+                let mut has_advice = error.has_advice;
                 if has_started && is_quick && !breach.is_undecided {
-                    breach = self.locate(runner, case, breach, &error);
+                    (breach, has_advice) = self.locate(runner, case, breach, &error);
                 }
                 let expected = "The program runs without errors.";
                 let mut finding = self.finding(case, Kind::Error, expected, breach, names);
                 finding.failure.traceback = error.traceback;
+                finding.failure.has_advice = has_advice;
                 vec![finding]
             }
             Ok(()) => (violations.into_iter())
@@ -172,6 +178,7 @@ impl Subject {
             findings,
             has_started,
             is_exhausted: is_exhausted || has_run_away,
+            messages,
         }
     }
 
@@ -190,14 +197,15 @@ impl Subject {
             .collect()
     }
 
-    /// Repeats a run that ended in an error, to see where and when that happens.
+    /// Repeats a run that ended in an error, to see where and when that happens. Also returns
+    /// whether its description has advice.
     fn locate(
         &self,
         runner: &dyn Runner,
         case: &Case,
         mut breach: Breach,
         error: &ProgramError,
-    ) -> Breach {
+    ) -> (Breach, bool) {
         let request = case.request(&self.suite, &self.code);
         let until = Time::from_nanos(case.until);
         let done = runner.run(&request, self.suite.steps, &mut |lab| {
@@ -208,8 +216,9 @@ impl Subject {
         if let Some(again) = done.err().filter(|again| again.line == error.line) {
             let [old, new] = [error, &again].map(|error| with_stop(&error.message));
             breach.found = breach.found.replacen(&old, &new, 1);
+            return (breach, again.has_advice);
         }
-        breach
+        (breach, error.has_advice)
     }
 
     fn finding(
@@ -249,6 +258,7 @@ impl Subject {
             traceback: Vec::new(),
             schedule: run.commands.iter().map(timed).collect(),
             link: fragment::of_run(&run).ok(),
+            has_advice: false,
         };
         Finding {
             failure,

@@ -91,9 +91,9 @@ fn encode(recording: &Recording, start: Time) -> JsResult<Vec<u8>> {
         ..Run::of_system(system().name, test.seed)
     };
     run.check_limits().map_err(to_js_error)?;
-    let mut bytes = postcard::to_allocvec(&(run, recording.end)).map_err(to_js_error)?;
+    let mut bytes = postcard::to_vec(&(run, recording.end)).map_err(to_js_error)?;
     for turn in recording.tape().map_err(to_js_error)?.turns.iter() {
-        bytes = postcard::to_extend(&turn, bytes).map_err(to_js_error)?;
+        postcard::to_extend(&turn, &mut bytes).map_err(to_js_error)?;
         if bytes.len() > TAPE_BYTES_MAX {
             return Err(to_js_error(format_args!(
                 "The page can step through {} MiB of messages, and this run has more. Lower the \

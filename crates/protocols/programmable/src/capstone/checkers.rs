@@ -247,6 +247,19 @@ fn read_repair(lab: &Lab, _: f64) -> Result<(), Breach> {
             );
             return Err(violation(lab, read, &message, repair.or(Some(behind))));
         }
+        // A replica that was asked but did not reply needs no repair.
+        let is_reached = |replica: &NodeId| {
+            let mut requests = read.requests.iter();
+            requests.any(|request| request.replica == *replica && request.kind != RequestKind::Ping)
+        };
+        if let Some(skipped) = read.responsive.iter().find(|replica| !is_reached(replica)) {
+            let message = format!(
+                "{} never asked {}, so it could not have repaired that replica.",
+                describe_call(read),
+                name(*skipped)
+            );
+            return Err(violation(lab, read, &message, replies.last().copied()));
+        }
     }
     Ok(())
 }

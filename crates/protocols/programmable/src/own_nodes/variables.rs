@@ -62,6 +62,29 @@ pub fn numbers(value: &Datum) -> Vec<i64> {
     }
 }
 
+/// How often a number or a text occurs in a value, the keys of its dictionaries included.
+pub fn occurrences(value: &Datum, part: &Datum) -> usize {
+    match value {
+        Datum::List(items) => items.iter().map(|item| occurrences(item, part)).sum(),
+        Datum::Dict(entries) => (entries.iter())
+            .map(|(key, entry)| occurrences(key, part) + occurrences(entry, part))
+            .sum(),
+        _ => usize::from(value == part),
+    }
+}
+
+/// Whether one item or entry of a collection has all these parts, as `("n2", 7)` and `"n2": {7}` do.
+pub fn links(collection: &Datum, parts: &[Datum]) -> bool {
+    let has_all = |sides: &[&Datum]| {
+        (parts.iter()).all(|part| sides.iter().any(|side| occurrences(side, part) > 0))
+    };
+    match collection {
+        Datum::List(items) => items.iter().any(|item| has_all(&[item])),
+        Datum::Dict(entries) => entries.iter().any(|(key, entry)| has_all(&[key, entry])),
+        _ => false,
+    }
+}
+
 impl Variable {
     pub fn name(&self) -> String {
         plain(&self.key)

@@ -13,12 +13,12 @@ pub fn record(request: &RecordingRequest) -> Recorded {
 pub fn try_record(request: &RecordingRequest) -> Result<Recorded, String> {
     static TAPES: Mutex<BTreeMap<Vec<u8>, Vec<u8>>> = Mutex::new(BTreeMap::new());
     let mut tapes = TAPES.lock().unwrap_or_else(PoisonError::into_inner);
-    let key = postcard::to_allocvec(request).unwrap();
+    let key = postcard::to_vec(request).unwrap();
     if let Some(tape) = tapes.get(&key) {
         return Ok(postcard::from_bytes(tape).unwrap());
     }
     let recorded = faultline_tapes::engine().record(request);
     let recorded = recorded.map_err(|error| format!("{error:?}"))?;
-    tapes.insert(key, postcard::to_allocvec(&recorded).unwrap());
+    tapes.insert(key, postcard::to_vec(&recorded).unwrap());
     Ok(recorded)
 }

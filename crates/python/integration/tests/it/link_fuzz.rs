@@ -66,7 +66,7 @@ fn a_huge_list_anywhere_in_any_layout_stays_within_the_memory_bound() {
         &[0, 0, 0, 0, 0, 0, 0, 1],
     ] {
         for zeros in 0..14 {
-            let length = postcard::to_allocvec(&130_000_u32).unwrap();
+            let length = postcard::to_vec(&130_000_u32).unwrap();
             let mut bytes = [prefix, &vec![0; zeros], &length].concat();
             bytes.resize(MAX_RUN_BYTES, 0);
             let code = pack(&bytes);
@@ -152,7 +152,7 @@ fn bomb(random: &mut Random) -> String {
     let run = |change: fn(&mut Run)| {
         let mut run = Run::of_system("sharding", 1);
         change(&mut run);
-        postcard::to_allocvec(&run).expect("plain data")
+        postcard::to_vec(&run).expect("plain data")
     };
     pack(&match random.below(4) {
         0 => vec![b' '; 20 * 1024 * 1024],
@@ -221,5 +221,5 @@ fn possibly_invalid_run(random: &mut Random) -> Vec<u8> {
     if random.below(6) == 0 {
         run.panes.truncate(1);
     }
-    postcard::to_allocvec(&run).expect("plain data")
+    postcard::to_vec(&run).expect("plain data")
 }

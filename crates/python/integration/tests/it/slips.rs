@@ -213,3 +213,28 @@ fn many_timers_and_a_harmless_slip_do_not_fail_a_program() {
         Verdict::Passed
     );
 }
+
+#[test]
+fn a_repair_that_passes_by_flooding_the_network_is_not_suggested() {
+    let (suite, _) = exercise(&course(), "36-counter");
+    let code = include_str!("merge_clears_dirty.txt");
+    let report = test(suite, code, &Options::default());
+    let (_, failure) = report.worst().unwrap();
+    assert!(!failure.found.contains("On line"), "{}", failure.found);
+}
+
+#[test]
+fn an_exception_that_reads_like_advice_does_not_suppress_it() {
+    let course = course();
+    for text in ["no", "On line 3"] {
+        let guard = format!(
+            "text = None
+        text == msg.echo
+        if text is None:
+            raise ValueError({text:?})"
+        );
+        let edits = ["# The request's text is in msg.echo.".to_owned(), guard];
+        let found = failure(&course, "31-echo", &edits).unwrap();
+        assert!(found.contains("== only compares"), "{found}");
+    }
+}

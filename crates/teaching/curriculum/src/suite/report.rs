@@ -83,6 +83,9 @@ pub struct Failure {
     pub schedule: Vec<(String, String)>,
     /// The address of the run at that moment, from its `#`; none if it does not fit in a link.
     pub link: Option<String>,
+    /// Whether `found` includes the engine's advice about an error. Only the suite needs this.
+    #[serde(skip)]
+    pub has_advice: bool,
 }
 
 impl Failure {

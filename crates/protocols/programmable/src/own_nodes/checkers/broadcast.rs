@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use faultline_evidence::{Breach, Call};
 use faultline_runtime::Lab;
+use faultline_runtime::code::Datum;
 use faultline_runtime::text::listed;
 use faultline_sim::{NodeId, Span};
 
 use super::super::OwnNodes;
 use super::super::replicas::Broadcast;
-use super::super::variables::{Change, numbers, variables};
+use super::super::variables::{Change, Variable, links, numbers, occurrences, variables};
 use super::CheckResult;
 use super::trace::{Message, Trace};
 use crate::sentences::seconds;
@@ -86,11 +87,11 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
                 "{names} never received {value}. {} last sent it at {at}, but {outcome}.",
                 run.name(last.from)
             );
-            Breach::new(text)
-                .in_call(last.sending())
-                .on_line(last.line())
+            let breach = Breach::new(text).in_call(last.sending());
+            at_abandonment(breach.on_line(last.line()), lab, trace, last, value)
         }
-        None => Breach::new(format!(
+        None => {
+            let breach = Breach::new(format!(
             "{names} never received {value}. {} got it from a client at {}, but no node sent it to \
              {}.",
             run.name(sent.origin),
@@ -98,8 +99,86 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
             if lacking.len() == 1 { &names } else { "them" }
         ))
         .at(sent.received)
-        .on_node(sent.origin),
+        .on_node(sent.origin);
+            at_dropped_note(breach, lab, trace, sent, lacking)
+        }
     }
+}
+
+/// Points at the call in which a sender forgot that it still had to deliver a value, if there is one
+/// after its `last` attempt.
+fn at_abandonment(breach: Breach, lab: &Lab, trace: &Trace, last: &Message, value: i64) -> Breach {
+    let mut replay = lab.clone();
+    replay.seek(last.sent.at, u64::MAX);
+    let in_the_end = variables(trace.run, last.from);
+    let count = |contents: &Datum| occurrences(contents, &Datum::Int(value));
+    let shrinks = |(variable, contents): &(Variable, Datum)| {
+        let kept = in_the_end.iter().find(|(other, _)| other == variable);
+        kept.is_some_and(|(_, kept)| count(kept) < count(contents))
+    };
+    // Another node's acknowledgement rightly removes the one entry that was kept for that node.
+    let is_mistaken = |change: &Change| {
+        let [before, after] = [&change.before, &change.after].map(count);
+        let is_from_receiver = |message: &Message| {
+            (message.from, message.to) == (last.to, last.from)
+                && message
+                    .delivered
+                    .is_some_and(|moment| moment.at == change.at)
+        };
+        change.node == last.from
+            && change.at >= last.sent.at
+            && after < before
+            && (after == 0 || after + 1 < before || trace.messages.iter().any(is_from_receiver))
+    };
+    let candidates = variables(replay.scene(), last.from).into_iter();
+    let found = candidates.filter(shrinks).find_map(|(variable, _)| {
+        let change = variable.changes(lab, lab.now()).find(is_mistaken)?;
+        Some((variable, change))
+    });
+    blame_removal(breach, trace, found, value)
+}
+
+/// Points at the call in which a node dropped its note to send a value to one that is `lacking`,
+/// before it had ever done so.
+fn at_dropped_note(
+    breach: Breach,
+    lab: &Lab,
+    trace: &Trace,
+    sent: &Broadcast,
+    lacking: &[NodeId],
+) -> Breach {
+    let is_dropped = |change: &Change| {
+        lacking.iter().any(|node| {
+            let note = [
+                Datum::Text(trace.run.name(*node).to_string()),
+                Datum::Int(sent.value),
+            ];
+            !change.is_restart && links(&change.before, &note) && !links(&change.after, &note)
+        })
+    };
+    let found = (variables(trace.run, sent.origin).into_iter()).find_map(|(variable, _)| {
+        let change = variable.changes(lab, lab.now()).find(is_dropped)?;
+        Some((variable, change))
+    });
+    blame_removal(breach, trace, found, sent.value)
+}
+
+fn blame_removal(
+    breach: Breach,
+    trace: &Trace,
+    removal: Option<(Variable, Change)>,
+    value: i64,
+) -> Breach {
+    let Some((variable, change)) = removal else {
+        return breach;
+    };
+    let sentence = format!(
+        "At {}, {} removed {value} from its variable {}.",
+        seconds(change.at),
+        trace.run.name(change.node),
+        variable.name()
+    );
+    variable.blame(breach.at(change.at), &change, &sentence)
 }
 
 /// Points at the call that removed a value from the variable which a node's final read returned.

@@ -133,8 +133,10 @@ fn explain(trace: &Trace, resend: &Resend, is_ignored: bool) -> Breach {
         seconds(message.sent.at),
         seconds(resend.arrived)
     );
-    let violation = Breach::new(text).in_call(message.sending());
-    violation
-        .on_line(message.line())
-        .marking(mark(resend.carrier.values[0]))
+    let violation = Breach::new(text).marking(mark(resend.carrier.values[0]));
+    if is_ignored {
+        violation.in_call(resend.original.handling())
+    } else {
+        violation.in_call(message.sending()).on_line(message.line())
+    }
 }

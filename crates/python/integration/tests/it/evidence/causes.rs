@@ -108,6 +108,56 @@ fn a_missing_value_opens_on_the_call_that_removed_it() {
 }
 
 #[test]
+fn a_value_that_is_no_longer_retried_opens_on_the_call_that_dropped_it() {
+    for forgets in ["self.pending.clear()", "self.pending = set()"] {
+        let retries = format!(
+            "def on_start(self):
+        self.seen, self.pending = set(), set()
+        self.every(1, self.retry)
+
+    def retry(self):
+        for other, value in self.pending:
+            self.send(other, 'gossip', message=value)
+
+    def on_gossip(self, msg):
+        self.send(msg.src, 'ack', message=msg.message)
+        self.learn(msg)
+
+    def on_ack(self, msg):
+        {forgets}
+
+    def spawn(self, task):
+        self.pending.add(task)
+
+    def deliver(self, other, value):
+        return other, value"
+        );
+        let (suite, solution) = super::exercise("34-cut-cable", "partition");
+        let (kept, _) = solution.split_once("async def deliver").unwrap();
+        let code = kept.replace("def on_start(self):\n        self.seen = set()", &retries);
+        let options = super::Options {
+            only: "partition".into(),
+            ..Default::default()
+        };
+        let failed = Failed::new(&suite, &code, &options);
+        assert_says(&failed.failure.found, "from its variable pending");
+        let view = failed.debugger_view();
+        assert_eq!(failed.highlighted_line(&view), forgets);
+        assert_eq!(suspect(&view), "self.pending");
+    }
+}
+
+#[test]
+fn a_duplicate_that_gets_no_reply_opens_on_the_node_that_ignored_it() {
+    let returns = "on_news(self, msg):\n        if msg.message in self.seen:\n            return\n";
+    let failed = Failed::after_edit("34-cut-cable", "loss", ["on_news(self, msg):\n", returns]);
+    let view = failed.debugger_view();
+    let blame = format!("{} never replied", view.state.node);
+    assert_says(&failed.failure.found, &blame);
+    assert_says(&view.call.unwrap().heading, "news");
+}
+
+#[test]
 fn a_chat_opens_on_the_call_that_first_dropped_a_post() {
     let trims = "def advertise(self):\n        del self.chat[1:]";
     let failed = Failed::after_edit("43-vector-clocks", "calm", ["def advertise(self):", trims]);

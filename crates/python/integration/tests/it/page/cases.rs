@@ -3,7 +3,7 @@
 
 use faultline_course::Run;
 use faultline_course::suite::{Options, Testing, Verdict};
-use faultline_page::intent::{Intent, Selected};
+use faultline_page::intent::{Intent, Selected, Tested};
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::program::case::{CaseResult, Evidence, TestCase};
 use faultline_page::{Control, Effect, Message};
@@ -30,6 +30,7 @@ fn result(code: &str, verdict: Verdict, evidence: Option<Evidence>) -> CaseResul
 
 fn show(tab: &mut Tab, run: Run, evidence: Evidence) {
     let case = TestCase {
+        has_passed_all: false,
         scenario: "Three servers".to_owned(),
         title: "Three servers, run 2".to_owned(),
         result: Some(result(&run.code, Verdict::Failed, Some(evidence))),
@@ -97,6 +98,17 @@ fn a_case_outlasts_edits_and_reloads_until_the_learner_leaves_it() {
     assert_says(tab.state.test_case().unwrap().finding(), "only one case");
     assert_eq!(tab.button(), "Run tests");
     assert_eq!(tab.reload().heading(), "Checking: Three servers, seed 99");
+
+    let tested = Tested {
+        step: tab.session().step_index(),
+        passed: Some(edited.clone()),
+        summary: String::new(),
+    };
+    tab.send(Intent::Tested(Box::new(tested)));
+    assert_says(
+        tab.state.test_case().unwrap().finding(),
+        "other tests pass too",
+    );
 
     tab.send(Intent::LeaveCase).rest();
     assert!(tab.state.test_case().is_none() && !tab.address.contains("&test="));

@@ -426,6 +426,7 @@ impl Python<'_> {
             message,
             trace: Vec::new(),
             printed: Vec::new(),
+            has_advice: false,
         }
     }
 }
@@ -475,6 +476,7 @@ impl From<CodeError> for ProgramError {
             end_column: error.end_column,
             message: error.message,
             printed: error.printed,
+            has_advice: error.has_advice,
         }
     }
 }

@@ -61,6 +61,8 @@ pub struct CodeError {
     pub trace: Vec<Call>,
     /// The lines that the program printed before the error.
     pub printed: Vec<String>,
+    /// Whether the message ends in advice about a slip.
+    pub has_advice: bool,
 }
 
 impl CodeError {

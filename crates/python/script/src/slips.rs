@@ -141,7 +141,7 @@ impl Finding {
 
     fn sentence(&self, text: &Text) -> String {
         let (line, _) = text.place(self.place.start());
-        format!("{}{line}, {}", Slip::OPENING, self.advice)
+        format!("On line {line}, {}", self.advice)
     }
 
     fn slip(&self, confidence: Confidence, text: &Text) -> Option<Slip> {

@@ -89,6 +89,7 @@ impl Text {
             message: message.into(),
             trace: Vec::new(),
             printed: Vec::new(),
+            has_advice: false,
         }
     }
 

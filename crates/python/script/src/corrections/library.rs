@@ -52,11 +52,16 @@ def _or_nothing(function):
         elif op in LITERAL_CODES:
 ",
     ),
-    // The matcher's `\d` knows only ASCII digits.
+    (
+        "re._compiler",
+        "    # compile info block\n",
+        "    _check_groups(p)\n",
+    ),
+    // The matcher's `\d` knows only ASCII digits, and its `\w` takes some marks for letters.
     (
         "re._compiler",
         "    for op, av in charset:\n        emit(op)\n",
-        "    for op, av in charset:
+        "    for op, av in sorted(charset, key=(CATEGORY, CATEGORY_WORD).__eq__):
         if op is CATEGORY and flags & SRE_FLAG_UNICODE:
             if ranges := _sre.category_ranges(av):
                 code += ranges

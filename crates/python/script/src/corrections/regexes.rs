@@ -17,6 +17,12 @@ use crate::vm::patch::wrap_method;
 /// Codes from `re._constants`.
 const CATEGORY_DIGIT: u32 = 0;
 const CATEGORY_NOT_DIGIT: u32 = 1;
+const CATEGORY_WORD: u32 = 4;
+const CATEGORY_NOT_WORD: u32 = 5;
+const CATEGORY_UNI_WORD: u32 = 14;
+const CATEGORY_UNI_NOT_WORD: u32 = 15;
+const CATEGORY: u32 = 8;
+const NEGATE: u32 = 21;
 const RANGE: u32 = 22;
 
 /// The arguments that limit a search to part of a text.
@@ -47,8 +53,20 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
         });
     }
     wrap_method(pattern, "finditer", vm, |original, mut args, vm| {
-        clamp_bounds(&mut args, vm);
-        original.call(args, vm)
+        let bounds = clamp_bounds(&mut args, vm);
+        let matches = original.call(args, vm)?;
+        if bounds == [None; 2] {
+            return Ok(matches);
+        }
+        let remember = vm.new_function("finditer", move |found: PyObjectRef| {
+            remember_bounds(found.clone(), bounds);
+            found
+        });
+        vm.ctx
+            .types
+            .map_type
+            .as_object()
+            .call((remember, matches), vm)
     });
     wrap_method(pattern, "findall", vm, findall);
     wrap_method(pattern, "sub", vm, substitute);
@@ -66,21 +84,40 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     Ok(())
 }
 
-/// The instructions that match `\d` or `\D` in a set of characters; none for other categories.
+/// The first character of each run of characters that pass a test, and the first one after it. No
+/// letter or digit lies beyond the first four planes.
+fn edges(test: fn(char) -> bool) -> Vec<u32> {
+    let passes = |code| char::from_u32(code).is_some_and(test);
+    let changes = (1..0x4_0000).filter(|code| passes(*code) != passes(code - 1));
+    changes.collect()
+}
+
+fn ranges(edges: &[u32]) -> Vec<u32> {
+    let runs = edges.chunks(2);
+    runs.flat_map(|run| [RANGE, run[0], run[1] - 1]).collect()
+}
+
+/// The instructions that match `\d`, `\D`, `\w` or `\W` in a set of characters; none for other
+/// categories. Those for `\w` decide on some characters for the whole set, so they must come last.
 fn category_ranges(category: u32, vm: &VirtualMachine) -> Vec<PyObjectRef> {
-    /// The first character of each run of digits, and the first one after it.
-    static EDGES: LazyLock<Vec<u32>> = LazyLock::new(|| {
-        let is_digit = |code| char::from_u32(code).and_then(unicode::decimal).is_some();
-        let edges = (1..0x2_0000).filter(|code| is_digit(*code) != is_digit(code - 1));
-        edges.collect()
-    });
-    let edges = match category {
-        CATEGORY_DIGIT => EDGES.clone(),
-        CATEGORY_NOT_DIGIT => [&[0], &EDGES[..], &[char::MAX as u32 + 1]].concat(),
+    static DIGITS: LazyLock<Vec<u32>> = LazyLock::new(|| edges(|c| unicode::decimal(c).is_some()));
+    /// What only the matcher takes for a letter, such as the vowel signs of Devanagari.
+    static MARKS: LazyLock<Vec<u32>> =
+        LazyLock::new(|| edges(|c| !unicode::is_alpha(c) && c.is_alphabetic() && !c.is_numeric()));
+    let codes = match category {
+        CATEGORY_DIGIT => ranges(&DIGITS),
+        CATEGORY_NOT_DIGIT => ranges(&[&[0], &DIGITS[..], &[char::MAX as u32 + 1]].concat()),
+        // ASCII is decided first, which spares it the long list.
+        CATEGORY_WORD => [
+            &[CATEGORY, CATEGORY_WORD, NEGATE, RANGE, 0, 0x7F][..],
+            &ranges(&MARKS),
+            &[NEGATE, CATEGORY, CATEGORY_UNI_WORD],
+        ]
+        .concat(),
+        CATEGORY_NOT_WORD => [&[CATEGORY, CATEGORY_UNI_NOT_WORD], &ranges(&MARKS)[..]].concat(),
         _ => Vec::new(),
     };
-    let codes = edges.chunks(2).flat_map(|run| [RANGE, run[0], run[1] - 1]);
-    codes.map(|code| vm.new_pyobj(code)).collect()
+    codes.into_iter().map(|code| vm.new_pyobj(code)).collect()
 }
 
 /// Brings `pos` and `endpos` into the range that the matcher accepts, and returns them.

@@ -6,7 +6,7 @@
 use std::ops::RangeInclusive;
 
 use rustpython_vm::common::str::char_to_decimal;
-use unic_ucd_category::GeneralCategory;
+use unicode_general_category::{GeneralCategory, get_general_category};
 
 /// The characters with `Numeric_Type=Digit`, such as superscripts and circled digits.
 const OTHER_DIGITS: [RangeInclusive<u32>; 20] = [
@@ -43,10 +43,15 @@ pub fn is_space(c: char) -> bool {
 /// Python's `isalpha`. Rust's `is_alphabetic` also accepts marks, such as the vowel signs of Indic
 /// scripts.
 pub fn is_alpha(c: char) -> bool {
-    match GeneralCategory::of(c) {
-        GeneralCategory::Unassigned => c.is_alphabetic(),
-        category => category.is_letter(),
-    }
+    use GeneralCategory as Category;
+    matches!(
+        get_general_category(c),
+        Category::UppercaseLetter
+            | Category::LowercaseLetter
+            | Category::TitlecaseLetter
+            | Category::ModifierLetter
+            | Category::OtherLetter
+    )
 }
 
 pub fn is_alnum(c: char) -> bool {
@@ -67,7 +72,7 @@ pub fn is_numeric(c: char) -> bool {
 }
 
 pub fn is_titlecase(c: char) -> bool {
-    GeneralCategory::of(c) == GeneralCategory::TitlecaseLetter
+    get_general_category(c) == GeneralCategory::TitlecaseLetter
 }
 
 pub fn is_cased(c: char) -> bool {

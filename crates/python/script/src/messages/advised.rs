@@ -111,6 +111,7 @@ fn with_advice(mut fault: CodeError, cause: &Cause, text: &Text) -> CodeError {
         fault.message.truncate(start);
     }
     fault.message = format!("{} {}", with_stop(&fault.message), cause.advice);
+    fault.has_advice = true;
     // Only an error without a traceback, or a recursion error, moves to the slip's place. Any other
     // stays at the last line of its traceback.
     if !fault.trace.is_empty() && fault.recursive_call().is_none() {
@@ -119,6 +120,7 @@ fn with_advice(mut fault: CodeError, cause: &Cause, text: &Text) -> CodeError {
     CodeError {
         trace: fault.trace,
         printed: fault.printed,
+        has_advice: true,
         ..text.fault(fault.kind, cause.place, fault.message)
     }
 }

@@ -75,7 +75,7 @@ fn enter(work: &mut dyn FnMut(&mut Tracer)) {
 /// A file's code object for a realm, with probes if it is traced.
 pub fn code(file: File, plain: &CodeObject, realm: &Realm, vm: &VirtualMachine) -> PyRef<PyCode> {
     let mut probed = None;
-    with(|tracer| probed = Some(tracer.code.clone()).filter(|_| !tracer.is_hidden));
+    with(|tracer| probed = (!tracer.is_hidden).then(|| tracer.code.clone()));
     let probed = probed
         .as_ref()
         .and_then(|code| match (file, realm.shared.demo_fault.get()) {

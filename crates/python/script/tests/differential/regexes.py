@@ -28,6 +28,12 @@ USES = [
 HELPERS = """\
 def facts(m):
     return m and (m.span(), m.groups(), m.groupdict(), m.pos, m.endpos)
+def compiled(pattern, flags):
+    try:
+        return re.compile(pattern, flags)
+    except re.error as error:
+        if "cannot match groups reliably" not in str(error):
+            raise
 """
 
 
@@ -61,11 +67,12 @@ def program(random: Random) -> str:
         pattern = sequence(random, 2)
         letters = "".join(letter for letter in pattern if letter in LETTERS)
         text = word(random, 4) + letters[:8] + random.choice(["", "\n", "A"])
-        lines.append(f"p = re.compile({pattern!r}, {random.choice(FLAGS)})")
+        lines.append(f"p = compiled({pattern!r}, {random.choice(FLAGS)})")
         lines.append(f"s = {text + word(random, 4)!r}")
         # Versions disagree about the exception for a group that is not there.
         lines += [
-            f"show(lambda: {'p.groups and ' * (chr(92) + '1' in use)}{use})"
+            f"show(lambda: {'p.groups and ' * (chr(92) + '1' in use)}{use}"
+            " if p else 'refused')"
             for use in random.sample(USES, 6)
         ]
     return "\n".join(lines)

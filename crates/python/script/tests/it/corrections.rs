@@ -125,3 +125,22 @@ fn a_program_cannot_disguise_its_error_as_an_engine_error() {
     );
     assert!(!ProgramError::from(error.unwrap_err()).is_engine_fault());
 }
+
+#[test]
+fn a_regular_expression_agrees_with_cpython_3_14_or_is_refused() {
+    let program = r#"
+import re
+print([bool(re.match(r"\B", "", flags)) for flags in (0, re.ASCII)])
+for pattern in [r"(?>(.+?){1,2}a*+)?cc", "(a|ab){200}", "(ab){200}"]:
+    try:
+        re.compile(pattern)
+        print("compiled")
+    except re.error as error:
+        print(str(error)[:16])
+"#;
+    let refused = "Faultline cannot";
+    assert_eq!(
+        printed(program),
+        ["[True, True]", refused, refused, "compiled"]
+    );
+}

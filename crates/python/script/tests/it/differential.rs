@@ -33,6 +33,7 @@ pub fn from_cpython(script: &str, args: &[&str]) -> Option<Value> {
 }
 
 fn agree_with_cpython(kind: &str) {
+    let (mut refused, mut compared) = (0, 0);
     for seed in seeds(3, 200) {
         let Some(case) = from_cpython("generate.py", &[kind, &seed.to_string()]) else {
             return;
@@ -43,10 +44,17 @@ fn agree_with_cpython(kind: &str) {
         let printed = printed.unwrap_or_else(|error| panic!("{program}\n{error}"));
         // Most lines begin with the number of the program's line that printed them.
         for (found, expected) in printed.iter().zip(&expected) {
-            assert_eq!(found, expected, "in this program:\n{program}");
+            if found.ends_with(" 'refused'") {
+                refused += 1;
+            } else {
+                assert_eq!(found, expected, "in this program:\n{program}");
+            }
         }
         assert_eq!(printed.len(), expected.len());
+        compared += printed.len();
     }
+    // The engine refuses a regular expression whose groups it could get wrong, but few are such.
+    assert!(refused * 10 <= compared, "{refused} of {compared}");
 }
 
 macro_rules! kinds {

@@ -35,6 +35,12 @@ assert number.findall("1.5 2") == [("", "1.5"), ("2", "")]
 assert re.fullmatch(r"(?:(ab){2}c){1,2}?d", "ababcababcd")
 assert not re.match(r"(\d\d?){3}x", "12x")
 assert re.findall(rb"(a)|(b)", b"b") == [(b"", b"b")]
+assert re.findall(r"\w+", "हिन्दी") == ["ह", "न", "द"]
+assert re.findall(r"\b.", "हिन्दी x") == ["ह", "ि", "न", "्", "द", "ी", "x"]
+assert not re.match(r"\w", "Ⓐ") and re.match(r"\W", "Ⓐ")
+assert re.match(r"[\w\S]", "Ⓐ") and re.match(r"[^\w]", "Ⓐ")
+assert re.findall(r"(?=(\w+))", "ab") == ["ab", "b"]
+assert [m.pos for m in re.compile("a").finditer("aaa", 1)] == [1, 1]
 assert re.sub("[ab]", lambda m: {"a": "x"}.get(m[0]), "abc") == "xc"
 
 assert json.dumps([2**-25]) == str([2**-25]) == "[2.9802322387695312e-08]"

@@ -3,7 +3,6 @@
 // ASSEMBLER and ENGINE are the scripts that wasm-bindgen wrote for those modules, and
 // crates/website/assembler/src/checkout.rs describes the arguments.
 
-import { webcrypto } from "node:crypto";
 import { once } from "node:events";
 import fs from "node:fs";
 import os from "node:os";
@@ -19,7 +18,7 @@ import { Worker, isMainThread, threadId, workerData } from "node:worker_threads"
  * @property {(index: number) => boolean} cache_lesson
  * @property {(address: string) => Uint8Array} reply
  */
-/** @typedef {{ Course: new (lessons: string, cache?: string) => Course }} Assembler */
+/** @typedef {{ Course: { new (lessons: string, cache?: string): Course, has_secrets: (lessons: string) => boolean } }} Assembler */
 /** @typedef {{ warm_up: () => void, answer: (order: Uint8Array, progress: () => void) => Uint8Array }} Engine */
 
 /** Each thread has an assembler and an engine of its own, which take hundreds of megabytes. */
@@ -83,8 +82,8 @@ const host = {
   complain: (message) => console.error(message),
 };
 
-// Under this name the engine has no time limit. Node 18 has no global `crypto`, which it needs.
-Object.assign(globalThis, { host, name: "unhurried" }, "crypto" in globalThis ? {} : { crypto: webcrypto });
+// Under this name the engine has no time limit.
+Object.assign(globalThis, { host, name: "unhurried" });
 
 /**
  * Caches the files of one lesson after another, until none is left.
@@ -120,12 +119,14 @@ try {
   } else if (mode === "answer") {
     const course = new Course(lessons, folder);
     for await (const address of createInterface({ input: process.stdin })) process.stdout.write(course.reply(address));
+  } else if (mode === "secrets") {
+    console.log(String(Course.has_secrets(lessons)));
   } else if (mode === "all") {
     const course = new Course(lessons, cache);
     if (isMainThread) await writeAll(course);
     else cacheLessons(course, workerData);
   } else {
-    throw `unknown mode ${mode}; allowed: lessons, answer, all`;
+    throw `unknown mode ${mode}; allowed: lessons, answer, secrets, all`;
   }
 } catch (error) {
   // A stack trace would quote the whole script, which is its own address.

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use anyhow::Result;
 use faultline_release::node;
 
 use crate::context::Context;
@@ -57,6 +58,19 @@ impl Assembler {
         let mut command = self.command(context, site);
         command.args(["answer", LESSONS]).arg(cache(context));
         command
+    }
+
+    /// This assembler, or the native one if the course has solutions that only it can leave out.
+    pub fn for_publishing(self, context: &Context, site: &Path) -> Result<Self> {
+        if self == Self::Native {
+            return Ok(self);
+        }
+        let answer = process::capture(self.command(context, site).args(["secrets", LESSONS]))?;
+        Ok(if answer.trim() == "false" {
+            self
+        } else {
+            Self::Native
+        })
     }
 
     /// Writes the lessons with all their tapes and articles.

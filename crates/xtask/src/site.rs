@@ -146,6 +146,7 @@ impl<'a> Site<'a> {
 
     /// Compiles the lessons, and makes all their tapes and articles.
     pub fn assemble_course(&self, assembler: Assembler) -> Result<()> {
+        let assembler = assembler.for_publishing(self.context, &self.folder)?;
         self.build_assembler(assembler)?;
         println!("  recording the lessons and writing the articles (a few minutes the first time)");
         self.run(&mut assembler.full_build(self.context, &self.folder))

@@ -26,6 +26,8 @@ use crate::streams::Streams;
 /// The script from which the program imports the functions that load its parts, which are named
 /// as `wasm_split_helpers` names them.
 const LOADER: &str = "parts.js";
+/// The packs of each part, for the service worker.
+const PACK_LIST: &str = "parts.json";
 const LOADER_HEAD: &str = "\
 import { initSync } from \"./app.js\";
 import { part } from \"./loader.js\";
@@ -119,6 +121,7 @@ impl Parts {
                 "export const __wasm_split_load_{part} = part(initSync, {names});"
             )?;
         }
+        fs::write(site.join(PACK_LIST), serde_json::to_string(&packs.of_part)?)?;
         Ok(fs::write(site.join(LOADER), loader)?)
     }
 }

@@ -28,6 +28,8 @@ pub(crate) struct CourseFile {
     pub description: Option<Text>,
     #[serde(default)]
     pub no_solutions: bool,
+    #[serde(default)]
+    pub with_solutions: Vec<String>,
     pub broker: Option<Text>,
     #[serde(default)]
     pub include: Vec<Text>,

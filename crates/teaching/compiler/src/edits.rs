@@ -25,7 +25,7 @@ fn edit_files(files: &Files) -> impl Iterator<Item = (&String, &String)> {
 pub fn edits_of(files: &Files, lesson: &Lesson) -> Option<Edits> {
     // A story shares the slug of its base lesson but has its own steps, so the lesson's edits do
     // not apply.
-    let slug = Some(&lesson.slug).filter(|_| lesson.story.is_none())?;
+    let slug = lesson.story.is_none().then_some(&lesson.slug)?;
     let mentions = edit_files(files).filter(|(_, text)| text.contains(slug));
     let mut all = mentions.filter_map(|(_, text)| Edits::from_text(text).ok());
     all.find(|edits| edits.lesson == *slug && edits.story.is_none())
@@ -57,6 +57,20 @@ impl Selection {
         let paths: Vec<_> = edit_files(&self.files).map(|(path, _)| path).collect();
         selection.files.retain(|path, _| !paths.contains(&path));
         selection
+    }
+
+    /// The course without the speaker notes in its edits; none if they have no notes.
+    pub fn without_edited_notes(&self) -> Option<Self> {
+        let stripped = edit_files(&self.files).filter_map(|(path, text)| {
+            let edits = Edits::from_text(text).ok()?;
+            (edits.has_notes()).then(|| (path.clone(), edits.without_notes().to_text()))
+        });
+        let stripped: Vec<_> = stripped.collect();
+        (!stripped.is_empty()).then(|| {
+            let mut selection = self.clone();
+            selection.files.extend(stripped);
+            selection
+        })
     }
 
     /// The course with these edits, and no others.

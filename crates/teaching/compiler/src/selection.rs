@@ -115,6 +115,29 @@ impl Selection {
         self.included.contains(slug)
     }
 
+    /// Whether the author has asked to publish every solution and note, those in edits included.
+    pub fn publishes_all_solutions(&self) -> bool {
+        (CourseFile::of(&self.files).with_solutions.iter()).any(|name| name == ALL)
+    }
+
+    /// The lessons whose solutions and notes are not to be published: all but those that
+    /// `course.toml` lists under `with_solutions`, and unchanged built-in ones.
+    pub fn private_slugs(&self) -> BTreeSet<String> {
+        let [own, built_in] = [&self.files, &self.base].map(CourseFile::of);
+        let is_listed = |file: &CourseFile, slug: &str| {
+            (file.with_solutions.iter()).any(|name| name == slug || name == ALL)
+        };
+        let is_unchanged = |slug: &str| {
+            let is_its = |(path, _): &(&String, &String)| folder_of(path) == Some(slug);
+            let own_files = self.files.iter().filter(is_its);
+            self.is_included(slug) || own_files.eq(self.base.iter().filter(is_its))
+        };
+        let is_public =
+            |slug: &&str| is_listed(&own, slug) || is_listed(&built_in, slug) && is_unchanged(slug);
+        let private = self.slugs().into_iter().filter(|slug| !is_public(slug));
+        private.map(str::to_owned).collect()
+    }
+
     /// The lessons that links, prerequisites and tracks may name, whether or not the course has them.
     pub fn known(&self) -> BTreeSet<&str> {
         let all = [&self.files, &self.base, &self.left_out];

@@ -236,6 +236,11 @@ impl Edits {
         Some(title).filter(|title| !title.is_empty())
     }
 
+    /// Whether it has any speaker's notes.
+    pub fn has_notes(&self) -> bool {
+        (self.about.iter().chain(&self.steps)).any(|entry| entry.notes.is_some())
+    }
+
     /// The edits without the speaker's notes, as students get them.
     #[must_use]
     pub fn without_notes(&self) -> Self {

@@ -264,5 +264,5 @@ fn entry(lesson: &Lesson) -> Lesson {
 }
 
 fn encoded(value: &impl serde::Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).expect("lessons and pictures are plain data")
+    postcard::to_vec(value).expect("lessons and pictures are plain data")
 }

@@ -37,6 +37,14 @@ impl Course {
         })
     }
 
+    /// Whether a folder has solutions or notes that a published site must leave out.
+    ///
+    /// # Errors
+    /// The folder cannot be read.
+    pub fn has_secrets(lessons: &str) -> Result<bool, String> {
+        checkout::has_secrets(&Host, Path::new(lessons))
+    }
+
     /// Writes the lessons into a site's folder.
     ///
     /// # Errors

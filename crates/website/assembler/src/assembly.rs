@@ -1,5 +1,6 @@
 //! One course, and the files that it adds to the page.
 
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use faultline_article::Edition;
@@ -8,6 +9,7 @@ use faultline_curriculum::{Course, Lesson};
 use faultline_edits::Edits;
 use faultline_lessons::{Playgrounds, page_files_of, playgrounds};
 use faultline_run::{RunError, Runner};
+use faultline_systems::text::listed;
 #[cfg(not(target_arch = "wasm32"))]
 use rayon::prelude::*;
 
@@ -20,13 +22,10 @@ use crate::{Cache, Files, originals, tape};
 const COURSE: &str = "course";
 const TAPES: &str = "code/tapes";
 const ARTICLES: &str = "read";
+/// A summary counts lessons instead of naming them if there are more than this.
+const MAX_NAMED_LESSONS: usize = 6;
 /// The folders of a site that belong to its course.
 pub const FOLDERS: [&str; 3] = [COURSE, TAPES, ARTICLES];
-
-/// The warning for `no_solutions` when `cargo xtask` or Trunk builds the site, since they always
-/// include the whole course.
-const HAS_SOLUTIONS_WARNING: &str = "this site has the solutions, although course.toml sets no_solutions; \
-    publish it with `faultline site` to leave them out";
 
 /// A lesson's runs, each with the name of its tape.
 type Runs = Result<Vec<(String, Wanted)>, RunError>;
@@ -37,8 +36,7 @@ pub struct Assembly {
     course: Course,
     title: Option<String>,
     files: Files,
-    /// None if the site has its solutions.
-    withheld: Option<Withheld>,
+    withheld: Withheld,
     warnings: Vec<String>,
     /// The runs that need tapes, indexed by lesson.
     runs: Vec<OnceLock<Runs>>,
@@ -55,33 +53,74 @@ impl Assembly {
         assembly
     }
 
-    /// Like [`Self::new`], but leaves out the exercises' solutions. Any of the course's programs
-    /// that passes an exercise's tests counts as a solution, so this needs `runner` to run those
-    /// tests.
-    pub fn without_solutions(
+    /// Like [`Self::new`], but leaves out the solutions and notes that the course does not ask to
+    /// publish. `runner` and `cache` are as for [`Self::without_solutions`].
+    pub fn for_publishing(
         selection: &Selection,
-        mut course: Course,
+        course: Course,
         title: Option<String>,
         runner: &dyn Runner,
         cache: &Cache,
     ) -> Self {
+        if wants_no_solutions(selection) {
+            Self::without_solutions(selection, course, title, runner, cache)
+        } else if has_secrets(selection) {
+            let slugs = selection.private_slugs();
+            Self::withholding(selection, course, title, &slugs, runner, cache)
+        } else {
+            Self::new(selection, course, title)
+        }
+    }
+
+    /// Like [`Self::new`], but leaves out all solutions and notes. Any of the course's programs that
+    /// passes an exercise's tests counts as a solution, so this needs `runner` to run those tests.
+    pub fn without_solutions(
+        selection: &Selection,
+        course: Course,
+        title: Option<String>,
+        runner: &dyn Runner,
+        cache: &Cache,
+    ) -> Self {
+        let slugs = course.lessons.iter().map(|lesson| lesson.slug.clone());
+        let slugs = slugs.collect();
+        Self::withholding(selection, course, title, &slugs, runner, cache)
+    }
+
+    /// Leaves out the solutions and notes of these lessons, and the notes of all edits.
+    fn withholding(
+        given: &Selection,
+        mut course: Course,
+        title: Option<String>,
+        slugs: &BTreeSet<String>,
+        runner: &dyn Runner,
+        cache: &Cache,
+    ) -> Self {
+        let without_notes = given.without_edited_notes();
+        if let Some(selection) = &without_notes {
+            course = (selection.compile()).expect("valid edits are valid without their notes");
+        }
+        let has_edited_notes = without_notes.is_some();
+        let mut selection = without_notes.unwrap_or_else(|| given.clone());
         let full_course = course.clone();
         let mut playgrounds = playgrounds();
-        let unedited = originals::unedited(selection);
+        let unedited = originals::unedited(&selection);
         // Use the unedited course: an exercise or brief that the edits skip can still be opened, so
         // its solution must be withheld too.
-        let exercises = unedited.as_ref().map_or(&full_course, |(_, course)| course);
+        let mut private = unedited.as_ref().map_or(&course, |(_, all)| all).clone();
+        (private.lessons).retain(|lesson| slugs.contains(&lesson.slug));
         let mut withheld =
-            solutions::withhold(&mut course, exercises, &mut playgrounds, runner, cache);
-        let mut selection = selection.clone();
-        solutions::withhold_debriefs(&mut selection, &mut course, exercises, &mut withheld);
+            solutions::withhold(&mut course, &private, &mut playgrounds, runner, cache);
+        withheld.has_edited_notes = has_edited_notes;
+        solutions::withhold_debriefs(&mut selection, &mut course, &private, &mut withheld);
         let goals = solutions::goal_files(&selection, &course, &mut withheld);
         let mut assembly = Self::with(&selection, course, title, &playgrounds);
         assembly.files.extend(goals.into_iter().map(in_course));
+        // The warnings name lines of the author's own files.
+        assembly.warnings = edit_warnings(given);
         assembly.warnings.append(&mut withheld.warnings);
-        assembly.withheld = Some(withheld);
+        assembly.withheld = withheld;
         if let Some((unedited, lessons)) = unedited {
-            let unedited = Self::without_solutions(&unedited, lessons, None, runner, cache);
+            let unedited = Self::withholding(&unedited, lessons, None, slugs, runner, cache);
             assembly.add_originals(&full_course, &unedited);
         }
         assembly
@@ -92,11 +131,13 @@ impl Assembly {
     fn add_originals(&mut self, full_course: &Course, unedited: &Self) {
         let file = |name: &str| unedited.files.get(&format!("{COURSE}/{name}")).cloned();
         for (lesson, published) in full_course.lessons.iter().zip(&self.course.lessons) {
-            // Publish a lesson's edits only if nothing was withheld from the lesson. On a site
-            // without solutions they must not reword hints either, since a hint may quote a
-            // solution.
+            // Publish a lesson's edits only if nothing but notes was withheld from the lesson.
+            // Without solutions they must not reword hints either, since a hint may quote one.
+            let is_private = self.withheld.slugs.contains(&lesson.slug);
             let is_publishable = |edits: &Edits| {
-                lesson == published && !(self.withheld.is_some() && edits.rewords_hints())
+                let mut lesson = lesson.clone();
+                lesson.notes.clone_from(&published.notes);
+                lesson == *published && !(is_private && edits.rewords_hints())
             };
             let files = originals::files(&self.selection, lesson, &is_publishable, &file);
             self.files.extend(files.into_iter().map(in_course));
@@ -118,12 +159,8 @@ impl Assembly {
             runs: course.lessons.iter().map(|_| OnceLock::new()).collect(),
             course,
             title,
-            withheld: None,
-            warnings: selection
-                .edit_warnings()
-                .iter()
-                .map(ToString::to_string)
-                .collect(),
+            withheld: Withheld::default(),
+            warnings: edit_warnings(selection),
         }
     }
 
@@ -134,7 +171,29 @@ impl Assembly {
 
     /// Notes on the content that was left out along with the solutions.
     pub fn withheld(&self) -> &[String] {
-        self.withheld.as_ref().map_or(&[], |all| &all.notes)
+        &self.withheld.notes
+    }
+
+    /// Says whose solutions and speaker notes the site has.
+    pub fn summary(&self) -> String {
+        let slugs = self.course.syllabus().map(|lesson| &lesson.slug);
+        let (private, public): (Vec<_>, Vec<_>) =
+            slugs.partition(|slug| self.withheld.slugs.contains(*slug));
+        let name = |slugs: &[&String]| match slugs.len() {
+            0 => "no lesson".to_owned(),
+            1..=MAX_NAMED_LESSONS => listed(slugs, "and"),
+            count => format!("{count} lessons"),
+        };
+        let edits = if self.withheld.has_edited_notes {
+            " The notes in edits are withheld."
+        } else {
+            ""
+        };
+        format!(
+            "Solutions and speaker notes are published for {}, and withheld for {}.{edits}",
+            name(&public),
+            name(&private)
+        )
     }
 
     /// Warnings about edits that no longer apply, and about content that is still published without
@@ -185,9 +244,6 @@ impl Assembly {
             .collect();
         let mut files = self.files.clone();
         let mut warnings = Vec::new();
-        if self.withheld.is_none() && wants_no_solutions(&self.selection) {
-            warnings.push(HAS_SOLUTIONS_WARNING.to_owned());
-        }
         let mut inventory = serde_json::Map::new();
         for (generated, warning) in generated {
             warnings.extend(warning);
@@ -246,7 +302,7 @@ impl Assembly {
         (name, run): &(String, Wanted),
         maker: Maker,
     ) -> Result<Option<SiteFile>, String> {
-        match self.recorder(maker).tape(&run.request) {
+        match self.recorder(lesson, maker).tape(&run.request) {
             Ok((key, content)) => Ok(Some(SiteFile {
                 address: in_tapes(&format!("{name}.bin")),
                 key,
@@ -259,19 +315,33 @@ impl Assembly {
 
     fn article(&self, lesson: &Lesson, maker: Maker) -> Vec<SiteFile> {
         let edition = Edition::new(&self.course, self.title.as_deref());
-        (self.recorder(maker)).article(&edition, self.selection.files(), lesson)
+        (self.recorder(lesson, maker)).article(&edition, self.selection.files(), lesson)
     }
 
     fn opening(&self, lesson: &Lesson, maker: Maker) -> Vec<SiteFile> {
         let addresses = opening::SUFFIXES.map(|suffix| format!("{COURSE}/{}{suffix}", lesson.slug));
         let opening = Opening::new(&self.selection, &self.course, lesson);
-        self.recorder(maker).opening(lesson, &opening, addresses)
+        self.recorder(lesson, maker)
+            .opening(lesson, &opening, addresses)
     }
 
-    fn recorder<'a>(&'a self, maker: Maker<'a>) -> Recorder<'a> {
-        let originals = self.withheld.as_ref().map(|all| &all.originals);
+    fn recorder<'a>(&'a self, lesson: &Lesson, maker: Maker<'a>) -> Recorder<'a> {
+        let is_private = self.withheld.slugs.contains(&lesson.slug);
+        let originals = is_private.then_some(&self.withheld.originals);
         Recorder { maker, originals }
     }
+}
+
+/// Whether a course has any solution or note that it does not ask to publish.
+pub fn has_secrets(selection: &Selection) -> bool {
+    wants_no_solutions(selection)
+        || !selection.private_slugs().is_empty()
+        || !selection.publishes_all_solutions() && selection.without_edited_notes().is_some()
+}
+
+fn edit_warnings(selection: &Selection) -> Vec<String> {
+    let warnings = selection.edit_warnings();
+    warnings.iter().map(ToString::to_string).collect()
 }
 
 fn in_course((name, content): (String, Vec<u8>)) -> (String, Vec<u8>) {

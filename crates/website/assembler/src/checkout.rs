@@ -7,21 +7,43 @@
 //! | --- | --- |
 //! | `lessons LESSONS SITE` | writes the compiled lessons, and deletes the site's tapes and articles |
 //! | `answer LESSONS CACHE` | reads an address from each line of input, and writes its [`reply`] |
-//! | `all LESSONS SITE CACHE` | writes the tapes and articles too |
+//! | `all LESSONS SITE CACHE` | writes the tapes and articles too, for publishing |
+//!
+//! Leaving out solutions means running tests, which only `assemble-site` can do. The other program
+//! therefore takes `secrets LESSONS`, and prints whether there is anything to leave out.
 
 use std::path::Path;
 
 use faultline_compiler::Selection;
+use faultline_curriculum::Course;
 use faultline_lessons::disk::Disk;
 use faultline_lessons::read_folder_on;
 
-use crate::{Assembly, FOLDERS, Files, Maker};
+use crate::{Assembly, FOLDERS, Files, Maker, assembly};
 
-/// Compiles a lessons folder.
+/// Compiles a lessons folder with all its solutions, for a preview.
 ///
 /// # Errors
 /// All the mistakes in the folder, one per line.
 pub fn compile(disk: &dyn Disk, lessons: &Path) -> Result<Assembly, String> {
+    let (selection, course) = read(disk, lessons)?;
+    Ok(Assembly::new(&selection, course, None))
+}
+
+/// Whether a folder has solutions or notes that a published site must leave out.
+///
+/// # Errors
+/// The folder cannot be read.
+pub fn has_secrets(disk: &dyn Disk, lessons: &Path) -> Result<bool, String> {
+    let selection = Selection::new(read_folder_on(disk, lessons)?, Default::default());
+    Ok(assembly::has_secrets(&selection))
+}
+
+/// A folder's files, and the course that they compile to.
+///
+/// # Errors
+/// All the mistakes in the folder, one per line.
+pub fn read(disk: &dyn Disk, lessons: &Path) -> Result<(Selection, Course), String> {
     let selection = Selection::new(read_folder_on(disk, lessons)?, Default::default());
     let course = selection.compile().map_err(|diagnostics| {
         let located = |diagnostic| format!("{}/{diagnostic}", lessons.display());
@@ -31,7 +53,7 @@ pub fn compile(disk: &dyn Disk, lessons: &Path) -> Result<Assembly, String> {
             .collect::<Vec<_>>()
             .join("\n")
     })?;
-    Ok(Assembly::new(&selection, course, None))
+    Ok((selection, course))
 }
 
 /// Replaces the course's files in a site's folder, which may be served meanwhile.

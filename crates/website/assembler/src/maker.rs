@@ -45,7 +45,7 @@ impl SiteFile {
 /// program (a *stand-in*). When asked to record a stand-in, this runs the original program instead.
 pub(crate) struct Recorder<'a> {
     pub maker: Maker<'a>,
-    /// None if the site has its solutions.
+    /// None if the lesson is published with its solutions.
     pub originals: Option<&'a Originals>,
 }
 

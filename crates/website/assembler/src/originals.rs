@@ -53,7 +53,7 @@ pub(crate) fn files(
     } else {
         String::new()
     };
-    let text = postcard::to_allocvec(&text).expect("a text is plain data");
+    let text = postcard::to_vec(&text).expect("a text is plain data");
     files.insert(format!("{slug}.edits.bin"), text);
     files
 }

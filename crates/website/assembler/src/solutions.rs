@@ -1,4 +1,4 @@
-//! `--no-solutions`: takes the solutions out of a course.
+//! Takes the solutions and the speaker notes out of a course's private lessons.
 //!
 //! A lesson's text describes the runs of the programs that its steps load, so a program that gives
 //! a solution away cannot simply be dropped. It is replaced by a placeholder program, a *stand-in*,
@@ -9,7 +9,7 @@ mod debriefs;
 mod exercise;
 mod goals;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_curriculum::{Block, Course, Inline, Lesson};
 use faultline_lessons::Playgrounds;
@@ -29,6 +29,10 @@ const OMITTED_TEXT: &str = "(solution not published)";
 
 #[derive(Default)]
 pub struct Withheld {
+    /// The private lessons.
+    pub slugs: BTreeSet<String>,
+    /// Whether notes were removed from the course's edits.
+    pub has_edited_notes: bool,
     pub originals: Originals,
     /// Notes on the content that was left out, apart from the solutions themselves.
     pub notes: Vec<String>,
@@ -36,7 +40,8 @@ pub struct Withheld {
     pub warnings: Vec<String>,
 }
 
-/// Takes the solutions to the exercises of `original` out of a course that was made from it.
+/// Takes the solutions and notes out of those lessons of a course that `original` has unedited. The
+/// playgrounds lose their solutions only if that is every lesson, since they are built in.
 pub fn withhold(
     course: &mut Course,
     original: &Course,
@@ -51,7 +56,13 @@ pub fn withhold(
         cache,
         withheld: Withheld::default(),
     };
+    let slugs = original.lessons.iter().map(|lesson| lesson.slug.clone());
+    filter.withheld.slugs = slugs.collect();
     for lesson in &mut course.lessons {
+        if !filter.withheld.slugs.contains(&lesson.slug) {
+            continue;
+        }
+        lesson.notes.clear();
         filter.scripted_programs(lesson);
         filter.menus(lesson);
         filter.text(lesson);
@@ -60,8 +71,10 @@ pub fn withhold(
         }
         (lesson.steps.iter_mut()).for_each(|step| step.solution.clear());
     }
-    for (system, programs) in playgrounds {
-        filter.playground(system, programs);
+    if original.lessons.len() == course.lessons.len() {
+        for (system, programs) in playgrounds {
+            filter.playground(system, programs);
+        }
     }
     filter.withheld.notes.dedup();
     filter.withheld
@@ -232,7 +245,7 @@ impl<'a> Filter<'a> {
         stand_in
     }
 
-    /// Removes the presenter's notes from a lesson with exercises, and quoted solutions from any.
+    /// Removes quoted solutions.
     fn text(&mut self, lesson: &mut Lesson) {
         let slug = lesson.slug.clone();
         let lesson_exercises = || {
@@ -240,9 +253,6 @@ impl<'a> Filter<'a> {
                 .iter()
                 .filter(|exercise| exercise.lesson == slug)
         };
-        if lesson_exercises().next().is_some() {
-            lesson.notes.clear();
-        }
         let is_solution = |code: &str| {
             lesson_exercises().any(|exercise| exercise.is_quoted_in(code))
                 || self.exercise_copied_in(code).is_some()

@@ -48,5 +48,5 @@ pub fn read(file: &[u8]) -> Option<Recorded> {
 }
 
 pub(crate) fn encoded(value: &impl serde::Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).expect("lessons and recordings are plain data")
+    postcard::to_vec(value).expect("lessons and recordings are plain data")
 }

@@ -1,15 +1,18 @@
 //! `assemble-site`: the site assembler with the native engine, for `cargo xtask`.
 //! [`faultline_assembler::checkout`] describes its arguments.
 
+// Named only for its features.
+use workspace_hack as _;
+
 use std::env;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use faultline_assembler::{Cache, Maker, checkout};
+use faultline_assembler::{Assembly, Cache, Maker, checkout};
 use faultline_lessons::disk::FileSystem;
 use faultline_script::memory::Counting;
-use faultline_tapes::{Result, SharedEngine};
+use faultline_tapes::{Result, SharedEngine, engine};
 
 #[global_allocator]
 static ALLOCATOR: Counting = Counting;
@@ -52,10 +55,13 @@ fn answer(lessons: &Path, cache: &Path) -> Result<()> {
 }
 
 fn write_all(lessons: &Path, site: &Path, cache: &Path) -> Result<()> {
-    let assembly = checkout::compile(&FileSystem, lessons)?;
+    let (selection, course) = checkout::read(&FileSystem, lessons)?;
     let cache = Cache::new(&FileSystem, Some(cache.to_owned()));
+    let assembly = Assembly::for_publishing(&selection, course, None, &engine(), &cache);
+    println!("  {}", assembly.summary());
     let (files, warnings) = assembly.complete(maker(&cache));
-    (warnings.iter()).for_each(|warning| eprintln!("warning: {warning}"));
+    (assembly.warnings().iter().chain(&warnings))
+        .for_each(|warning| eprintln!("warning: {warning}"));
     Ok(checkout::write(&FileSystem, site, &files)?)
 }
 

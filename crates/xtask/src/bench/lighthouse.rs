@@ -11,8 +11,8 @@ use crate::context::Context;
 use crate::process;
 use crate::setup::browser;
 
-/// The version of Lighthouse. Later ones need Node.js 22.
-const VERSION: &str = "12.8.2";
+/// The version of Lighthouse. It is fixed, because scores differ between versions.
+const VERSION: &str = "13.9.1";
 
 /// Prints the scores of the site in `dist/`.
 pub fn run(context: &Context, runs: NonZero<u8>) -> Result<()> {

@@ -84,6 +84,10 @@ impl Toolchain {
             .env("CARGO_PROFILE_DEV_DEBUG", "0")
             .args([subcommand, "--target", TARGET])
             .args(["--config", &super::rustpython::path_override(context)?]);
+        // The fallback compilers lag behind the release that the manifests ask for.
+        if !matches!(self, Self::Active) {
+            command.arg("--ignore-rust-version");
+        }
         Ok(command)
     }
 }

@@ -22,6 +22,15 @@ fn every_lesson_is_held_to_the_strict_rules() {
     }
 }
 
+#[test]
+fn every_lesson_is_listed_as_one_whose_solutions_are_published() {
+    let private = Selection::new(lessons(), Files::new()).private_slugs();
+    assert!(
+        private.is_empty(),
+        "add {private:?} to with_solutions in course.toml"
+    );
+}
+
 /// Links refer to step ids, and saved progress refers to step ids and option positions, so neither
 /// may change.
 #[test]

@@ -83,7 +83,7 @@ fn pack(bytes: &[u8]) -> String {
 }
 
 fn bytes(run: &Run) -> Vec<u8> {
-    postcard::to_allocvec(run).expect("plain data")
+    postcard::to_vec(run).expect("plain data")
 }
 
 #[test]

@@ -52,7 +52,6 @@ pub fn withhold_debriefs(
             .retain(|puzzle| !briefs.are_answered_in(&puzzle.par));
         lesson.reference = None;
         lesson.failures.clear();
-        lesson.notes.clear();
         withhold(selection, &lesson.slug, &ids);
     }
 }

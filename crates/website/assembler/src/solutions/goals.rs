@@ -13,6 +13,9 @@ pub fn goal_files(
 ) -> Vec<(String, Vec<u8>)> {
     let mut files = Vec::new();
     for lesson in &course.lessons {
+        if !withheld.slugs.contains(&lesson.slug) {
+            continue;
+        }
         let mut goals = goals_of(selection.files(), lesson);
         for goal in &mut goals {
             // The hints that are made for a puzzle quote its solution's commands.
@@ -28,7 +31,7 @@ pub fn goal_files(
             }
         }
         if !goals.is_empty() {
-            let bytes = postcard::to_allocvec(&goals).expect("goals are plain data");
+            let bytes = postcard::to_vec(&goals).expect("goals are plain data");
             files.push((format!("{}.goals.bin", lesson.slug), bytes));
         }
     }

@@ -169,3 +169,29 @@ fn every_article_survives_having_all_its_steps_reworded() {
         assert!(article.text().contains("Anders gesagt"), "{}", lesson.slug);
     }
 }
+
+#[test]
+fn a_changed_built_in_lesson_is_withheld_unless_the_course_file_lists_it() {
+    let mut files = built_in();
+    files.retain(|path, _| !path.contains('/') || path.starts_with("31-echo/"));
+    for (settings, is_published) in [
+        ("with_solutions = ['31-echo']", true),
+        ("", false),
+        ("with_solutions = ['31-echo']\nno_solutions = true", false),
+    ] {
+        let mut files = files.clone();
+        files.insert("course.toml".to_owned(), settings.to_owned());
+        let mut base = built_in();
+        base.insert("31-echo/solution.py".to_owned(), "# Another.".to_owned());
+        let selection = Selection::new(files, base);
+        let course = selection.compile().unwrap();
+        let solution = course.lessons[0].solution(None).to_owned();
+        let cache = Cache::new(&FileSystem, None);
+        let assembly = Assembly::for_publishing(&selection, course, None, &engine(), &cache);
+        assert_eq!(
+            contains_text(&assembly, &solution),
+            is_published,
+            "{settings}"
+        );
+    }
+}

@@ -74,9 +74,10 @@ pub struct Args {
     /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
     format: Plain,
-    /// Exit with 1 if a counterexample is found, or with 3 if the test of a design is inconclusive
+    /// Whether to exit with 1 if a counterexample is found, or with 3 if the search is inconclusive
     /// for a reason other than --runs or --budget.
-    #[arg(long)]
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true)]
+    #[arg(action = clap::ArgAction::Set, default_value_t = true, default_missing_value = "true")]
     exit_code: bool,
     #[command(flatten)]
     lessons: LessonsFolder,
@@ -87,7 +88,7 @@ Examples:
   faultline check bully --property one_leader --faults partition
   faultline check quorum --set r=1 --set w=1
   faultline check paxos --set auto=off --at 1s \"propose P\" --at 2s \"propose Q\"
-  faultline check studio --design shop.toml --exit-code
+  faultline check studio --design shop.toml
   faultline check raft --property election_safety --budget 5m --format json";
 
 /// The result of a search, as JSON shows it.
@@ -259,7 +260,11 @@ fn explore(
             listed(&untried, "or")
         ));
     }
-    Ok(ExitCode::from(u8::from(args.exit_code && report.found > 0)))
+    Ok(ExitCode::from(match (report.found, report.idle) {
+        (1.., _) if args.exit_code => 1,
+        (0, true) if args.exit_code => 3,
+        _ => 0,
+    }))
 }
 
 /// The protocol's commands that no run of the search issues. `lab` must have run to its end without

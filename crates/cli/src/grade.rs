@@ -6,7 +6,6 @@ mod class;
 mod credit;
 mod csv;
 mod designs;
-pub mod destination;
 mod exercise;
 mod explored;
 mod goals;
@@ -37,6 +36,7 @@ use self::mark::Mark;
 use self::result::{Grade, Grades, found};
 use self::task::Task;
 use crate::course::{lesson_named, suite_of};
+use crate::destination;
 use crate::failure::Failure;
 use crate::jobs::Parallelism;
 use crate::output::json;
@@ -92,7 +92,7 @@ enum Format {
 const EXAMPLES: &str = "\
 Examples:
   faultline grade 34-cut-cable broadcast.py
-  faultline grade 34-cut-cable hand-ins --seed 2027 --format csv --out grades.csv
+  faultline grade 34-cut-cable hand-ins --seed random --format csv --out grades.csv
   faultline grade 34-cut-cable submissions.zip --gradebook exported.csv --out filled.csv
   faultline grade 35-few-messages hand-ins --format junit > results.xml
   faultline grade 09-bully links.txt";

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use clap::ValueEnum;
+use clap::{ArgAction, ValueEnum};
 use faultline_history::{Kind, MAX_BYTES, Operations, Options, Recording, Stats, read};
 use faultline_linearizability::Model;
 use faultline_sim::Span;
@@ -20,9 +20,8 @@ use crate::{input, transactions};
 /// its start and its end. If it is not, the first response that violates this is reported. For
 /// transactions, the report shows which isolation levels the history satisfies.
 ///
-/// The exit code is 0 if the history is linearizable, 1 if it is not, and 3 if the budget was too
-/// small to decide. For transactions it is 0 whatever the verdicts, or 3 if any is undecided. A
-/// history in which nothing succeeded violates nothing, so use --require-success in scripts.
+/// The exit code is 0 if the history is linearizable or its transactions satisfy --level, and 1 if
+/// not. It is 3 if the budget was too small to decide, or if a kind of operation never succeeded.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -37,8 +36,12 @@ pub struct Args {
     /// How long to search, in real time: 10s, 5m.
     #[arg(long, value_name = "TIME", default_value = "10s")]
     budget: Span,
-    /// Exit with 3 instead of 0 if nothing succeeded, or a kind of operation, such as cas, never did.
-    #[arg(long)]
+    /// The isolation level that transactions must satisfy.
+    #[arg(long, value_enum, default_value_t = Level::Strict)]
+    pub level: Level,
+    /// Whether every kind of operation in the history, such as cas, must succeed at least once.
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true)]
+    #[arg(action = ArgAction::Set, default_value_t = true, default_missing_value = "true")]
     require_success: bool,
     /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
@@ -46,21 +49,43 @@ pub struct Args {
 }
 
 impl Args {
-    /// Whether enough of a history's operations succeeded to satisfy `--require-success`, if given.
-    pub fn accepts(&self, stats: &Stats) -> bool {
-        !self.require_success || !stats.nothing_succeeded() && stats.never_succeeded().is_empty()
+    /// The outcome of a history, given whether it satisfies the consistency model.
+    pub fn outcome(&self, is_satisfied: Option<bool>, stats: &Stats) -> Outcome {
+        let is_exercised = !stats.nothing_succeeded() && stats.never_succeeded().is_empty();
+        match is_satisfied {
+            Some(false) => Outcome::Failed,
+            Some(true) if is_exercised || !self.require_success => Outcome::Passed,
+            _ => Outcome::Inconclusive,
+        }
     }
+}
 
-    /// A warning about operations that never succeeded. If none did, it also suggests
-    /// `--require-success`.
-    pub fn caveat(&self, stats: &Stats) -> Option<String> {
-        let caveat = stats.caveat()?;
-        Some(if stats.nothing_succeeded() && !self.require_success {
-            format!("{caveat} Add --require-success to fail on this.")
-        } else {
-            caveat
+/// A history's outcome, from best to worst.
+#[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Outcome {
+    Passed,
+    Inconclusive,
+    Failed,
+}
+
+impl From<Outcome> for ExitCode {
+    fn from(outcome: Outcome) -> Self {
+        Self::from(match outcome {
+            Outcome::Passed => 0,
+            Outcome::Failed => 1,
+            Outcome::Inconclusive => 3,
         })
     }
+}
+
+/// The isolation levels, in the order of a report's `levels`.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum Level {
+    ReadCommitted,
+    SnapshotIsolation,
+    #[value(alias = "serializable")]
+    Serialisable,
+    Strict,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -80,6 +105,13 @@ const EXAMPLES: &str = r#"Jepsen's and Maelstrom's formats, recognised by their 
 
   Registers (also with [key value] pairs), key-value stores, and list-append and rw-register
   transactions are supported. A file may have up to 256 MiB.
+
+Plain text, with a client, a type, a function, an optional key and a value on each line:
+  alice invoke write x 1
+  alice ok write x 1
+
+  A line that resembles an event but cannot be read is refused. Other lines are skipped, and the
+  verdict counts them.
 
 Faultline's format:
   {"client":3,"op":"cas","key":"r","value":[1,2],"result":true,"start":17,"end":20}
@@ -108,7 +140,8 @@ JSON:
   Every report, also of transactions, has these fields too:
   {"counts":{"ok":6,"failed":1,"indeterminate":0},"nothing_succeeded":false,"never_succeeded":["cas"]}
 
-  If nothing succeeded there was nothing to violate, so a verdict of true says nothing.
+  If nothing succeeded there was nothing to violate, so a verdict of true says nothing. A report
+  on plain text may also have "skipped_lines":{"count":2,"first":1}.
 
 Transactions:
   {"id":"H1","txns":[{"txn":"T1","state":"ok","start":0,"end":5,"ops":[["r","x",1],["w","x",2]]},
@@ -131,7 +164,7 @@ Examples:
   faultline history log.jsonl --model register
   faultline history log.jsonl --model kv --budget 1m --format json
   zcat log.jsonl.gz | faultline history - --model kv
-  faultline history transactions.jsonl --model transactions --format json
+  faultline history transactions.jsonl --level snapshot-isolation --format json
   faultline run quorum --format history | faultline history - --model register"#;
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
@@ -188,7 +221,7 @@ fn check_operations(
         Plain::Json => json::line(&report, out)?,
         Plain::Text => {
             writeln!(out, "{verdict}")?;
-            if let Some(caveat) = args.caveat(report.stats()) {
+            if let Some(caveat) = report.stats().caveat() {
                 writeln!(out, "{caveat}")?;
             }
             let summary = history.summary();
@@ -199,9 +232,5 @@ fn check_operations(
             )?;
         }
     }
-    Ok(ExitCode::from(match report.linearizable {
-        Some(true) if args.accepts(report.stats()) => 0,
-        Some(false) => 1,
-        _ => 3,
-    }))
+    Ok(args.outcome(report.linearizable, report.stats()).into())
 }

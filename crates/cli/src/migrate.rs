@@ -10,6 +10,7 @@ use faultline_course::lint;
 use faultline_lessons::{ORIGINAL_SUFFIX, read_folder};
 use faultline_systems::text::pluralise;
 
+use crate::destination;
 use crate::failure::{Failure, one_line};
 use crate::lint::Engine;
 
@@ -113,14 +114,15 @@ fn convert(folder: &Path) -> Result<Option<Migrated>, String> {
             .map_err(|why| format!("{original}: {why}"))?;
     }
     for (name, text) in new {
-        fs::write(folder.join(name), text).map_err(|why| format!("{name}: {why}"))?;
+        destination::replace(&folder.join(name), text.as_bytes())
+            .map_err(|why| format!("{name}: {why}"))?;
     }
     Ok(Some(lesson))
 }
 
 fn back_up(file: &Path, copy: &Path) -> io::Result<()> {
     if !copy.exists() {
-        fs::copy(file, copy)?;
+        destination::replace(copy, &fs::read(file)?)?;
     } else if fs::read(copy)? != fs::read(file)? {
         return Err(io::Error::other(
             "it already exists with different contents; move it away first",

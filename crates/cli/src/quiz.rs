@@ -20,7 +20,7 @@ use faultline_systems::text::pluralise;
 
 use crate::course::{LessonsFolder, lesson_named};
 use crate::failure::{Failure, say};
-use crate::grade::destination;
+use crate::{destination, secret};
 use pool::{Pool, PoolSettings};
 
 /// The most problems in a quiz, which is assembled in memory with a picture for each problem.
@@ -39,14 +39,12 @@ pub struct Args {
     /// How many problems of each kind, up to 1,000; for `html`, the number of papers.
     #[arg(long, value_name = "NUMBER", default_value_t = 4, value_parser = clap::value_parser!(u16).range(1..=1_000), allow_negative_numbers = true)]
     variants: u16,
-    /// Selects the problems. Anyone who knows it can write the same quiz, with its answers.
-    #[arg(
-        long,
-        value_name = "NUMBER",
-        default_value_t = 1,
-        allow_negative_numbers = true
-    )]
-    seed: u64,
+    /// Write an earlier quiz again. By default a secret seed is drawn, and printed on standard error.
+    #[arg(long, value_name = "NUMBER", allow_negative_numbers = true)]
+    seed: Option<u64>,
+    /// Write the key to the papers with this --seed, instead of the papers.
+    #[arg(long, requires = "seed", conflicts_with = "format")]
+    key: bool,
     /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Html)]
     format: Format,
@@ -62,7 +60,7 @@ pub struct Args {
 
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
 enum Format {
-    /// Numbered papers to print, followed by their key.
+    /// Numbered papers to print, without their key.
     Html,
     /// Moodle XML, with a category for each kind.
     Moodle,
@@ -74,9 +72,10 @@ enum Format {
 
 const EXAMPLES: &str = "\
 Examples:
-  faultline quiz 04-rate-limiting 05-sharding --variants 4 --seed 2027 > papers.html
-  faultline quiz 09-bully --variants 30 --seed 814 --format moodle --site https://example.edu/ds > quiz.xml
-  faultline quiz 09-bully --variants 30 --seed 814 --format qti --out quiz.zip";
+  faultline quiz 04-rate-limiting 05-sharding --out papers.html
+  faultline quiz 04-rate-limiting 05-sharding --seed SEED --key --out key.html
+  faultline quiz 09-bully --variants 30 --format moodle --site https://example.edu/ds > quiz.xml
+  faultline quiz 09-bully --variants 30 --format qti --out quiz.zip";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     if let Some(path) = &args.out {
@@ -88,9 +87,10 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     let (course, sources) = args.lessons.course_and_sources()?;
     args.lessons.warn_of_stray_edits();
+    let seed = args.seed.map_or_else(secret::seed, Ok)?;
     let settings = PoolSettings {
         variants: args.variants.into(),
-        seed: args.seed,
+        seed,
         site: args.site.as_ref().map_or("", SiteAddress::as_str),
         has_pictures: args.format != Format::Json,
     };
@@ -108,12 +108,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         )));
     }
     let quiz = Quiz {
-        seed: args.seed,
+        seed,
         pools: settings.generate_pools(&kinds)?,
     };
     let mut bytes = Vec::new();
     match args.format {
-        Format::Html => bytes = paper::document(&quiz).into_bytes(),
+        Format::Html if args.key => bytes = paper::keys(&quiz).into_bytes(),
+        Format::Html => bytes = paper::papers(&quiz).into_bytes(),
         Format::Moodle => bytes = moodle::document(&quiz).into_bytes(),
         Format::Qti => bytes = qti::package(&quiz).map_err(io::Error::from)?,
         Format::Json => json::write(&quiz, &mut bytes)?,
@@ -131,7 +132,27 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     } else {
         out.write_all(&bytes)?;
     }
+    advise(args, seed);
     Ok(ExitCode::SUCCESS)
+}
+
+/// Tells the instructor how to get the key, and how to keep the answers back.
+fn advise(args: &Args, seed: u64) {
+    if args.seed.is_none() {
+        say(&format!(
+            "The seed is {seed}. Keep it secret, because it gives this quiz again, with its answers."
+        ));
+    }
+    match args.format {
+        Format::Html if args.seed.is_none() => say(&format!(
+            "For the key, repeat this command with --seed {seed} --key, and another file."
+        )),
+        Format::Moodle => say(
+            "note: in the Moodle quiz's Review options, clear every box except those under \"After \
+             the quiz is closed\", or the first student to submit will see the answers",
+        ),
+        _ => {}
+    }
 }
 
 fn topics_of(slugs: &[String], course: &Course, files: &Files) -> Result<Vec<Topic>, Failure> {

@@ -29,7 +29,7 @@ const ERROR_GRACE: Duration = Duration::from_secs(1);
 
 /// Preview a course in your browser while you edit it.
 ///
-/// The server listens only on 127.0.0.1. When a lesson changes, the open page reloads and the
+/// The server listens only on 127.0.0.1, and shows your solutions and notes. When a lesson changes, the open page reloads and the
 /// lesson is linted. Problems appear in the page and on standard error.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -63,7 +63,7 @@ struct SiteBase {
 }
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let builder = Builder::new(&args.course)?;
+    let builder = Builder::new(&args.course, Purpose::Preview)?;
     // An invalid call ends the command, but a lesson that cannot be read may yet be fixed.
     if let Err(refusal @ Failure::Refused(_)) = builder.select() {
         return Err(refusal);

@@ -25,6 +25,9 @@ use crate::failure::{Failure, one_line, say};
 
 /// Write a course as a static site, for any web server.
 ///
+/// The solutions and speaker notes of your own lessons and edits are left out, unless you ask for
+/// them here or in `course.toml`.
+///
 /// The site works in any folder of the server, and offline. A second run replaces it, and leaves
 /// any other files in the output folder alone. The exit code is 1 if a lesson is malformed; only
 /// `faultline lint` checks what the steps do.
@@ -48,7 +51,7 @@ Examples:
   faultline site --no-solutions --out public";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let builder = Builder::new(&args.course)?;
+    let builder = Builder::new(&args.course, Purpose::Publishing)?;
     let page = args.course.page(Purpose::Publishing)?;
     let target = args.out.display();
     if let Some(lessons) = builder.folder()
@@ -111,6 +114,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     for note in assembly.withheld() {
         writeln!(out, "withheld: {}", one_line(note))?;
     }
+    writeln!(out, "{}", assembly.summary())?;
     let megabytes = files.values().map(Vec::len).sum::<usize>() as f64 / 1e6;
     let lessons = pluralise(course.lessons.len(), "lesson");
     let origin = builder.folder().map(|folder| folder.display().to_string());

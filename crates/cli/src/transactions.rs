@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use faultline_history::Transactions;
 
 use crate::failure::Failure;
-use crate::history::Args;
+use crate::history::{Args, Outcome};
 use crate::output::{Plain, json};
 
 /// Checks all the histories in a file, sharing the time `budget` between them.
@@ -18,20 +18,20 @@ pub fn check(
     out: &mut dyn Write,
 ) -> Result<ExitCode, Failure> {
     let end = Instant::now() + budget;
-    let mut is_conclusive = true;
+    let mut worst = Outcome::Passed;
     for (index, history) in histories.iter().enumerate() {
         // Time that one history does not use goes to the rest.
         let remaining = end.saturating_duration_since(Instant::now());
         let end = Instant::now() + remaining / (histories.len() - index) as u32;
         let report = history.check(&mut || Instant::now() < end);
-        is_conclusive &= !report.levels().contains(&None) && args.accepts(report.stats());
+        worst = worst.max(args.outcome(report.levels()[args.level as usize], report.stats()));
         match args.format {
             Plain::Json => json::line(&report, out)?,
             Plain::Text => {
                 writeln!(out, "{}", report.sentence())?;
                 let mut lines = history.legend(&report);
                 lines.extend(history.assumption.map(str::to_owned));
-                lines.extend(args.caveat(report.stats()));
+                lines.extend(report.stats().caveat());
                 lines.push(report.stats().sentence());
                 for line in lines {
                     writeln!(out, "  {line}")?;
@@ -39,5 +39,5 @@ pub fn check(
             }
         }
     }
-    Ok(ExitCode::from(if is_conclusive { 0 } else { 3 }))
+    Ok(worst.into())
 }

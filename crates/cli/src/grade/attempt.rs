@@ -74,8 +74,8 @@ impl Attempt {
         };
         Self {
             runs: runs.into_iter().map(rewound).collect(),
-            goals: postcard::to_allocvec(goals).expect("goals are plain data"),
-            incident: postcard::to_allocvec(&incident).expect("an incident is plain data"),
+            goals: postcard::to_vec(goals).expect("goals are plain data"),
+            incident: postcard::to_vec(&incident).expect("an incident is plain data"),
             protocol: protocol.to_owned(),
         }
     }

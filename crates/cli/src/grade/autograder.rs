@@ -10,10 +10,10 @@ use zip::result::ZipResult;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use super::{Task, destination};
+use super::Task;
 use crate::course::{lesson_named, read_files, suite_of};
 use crate::failure::{Failure, say};
-use crate::input;
+use crate::{destination, input};
 
 const SETUP_SCRIPT: &str = include_str!("autograder/setup.sh");
 const RUN_SCRIPT: &str = include_str!("autograder/run_autograder");
@@ -38,7 +38,7 @@ pub struct Args {
 
 const EXAMPLES: &str = "\
 Examples:
-  faultline autograder 34-cut-cable --points 20 --seed 2027
+  faultline autograder 34-cut-cable --points 20 --seed random
   faultline autograder 09-bully --goal two-leaders --executable linux/faultline";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {

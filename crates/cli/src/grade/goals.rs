@@ -212,6 +212,7 @@ fn row(goal: &Goal, result: AttemptResult) -> Row {
         seed: result.seed,
         expected: goal.title.clone(),
         found: result.found,
+        has_advice: false,
         at_ms: result.at_ms,
         line: None,
         traceback: Vec::new(),

@@ -14,6 +14,7 @@ mod sheet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use faultline_course::format::text::decode;
 use faultline_systems::text::pluralise;
 use quick_xml::escape::partial_escape;
 
@@ -44,6 +45,9 @@ pub struct Options {
     /// that were entered after the export.
     #[arg(long, requires = "gradebook")]
     whole_gradebook: bool,
+    /// Replace points and feedback that the gradebook already has, even if a marker entered them.
+    #[arg(long, requires = "gradebook")]
+    overwrite: bool,
 }
 
 impl Options {
@@ -61,19 +65,27 @@ pub struct Gradebook {
     layout: Layout,
     /// Whether the result keeps the rows and columns that were not filled in.
     keeps_everything: bool,
+    /// Whether cells that are already filled in may change.
+    overwrites: bool,
 }
 
 impl Gradebook {
     fn read(path: &Path, options: &Options) -> Result<Self, String> {
-        let text = String::from_utf8(input::bytes(path, "a gradebook", BYTES_MAX)?);
-        let text = text.ok().filter(|text| !text.contains('\0'));
+        let bytes = input::bytes(path, "a gradebook", BYTES_MAX)?;
+        let text = match bytes[..] {
+            // The result is UTF-8, which is all that the platforms import.
+            [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => decode(&bytes).ok(),
+            _ => String::from_utf8(bytes).ok(),
+        };
+        let text = text.filter(|text| !text.contains('\0'));
         let text = text.ok_or("it is not CSV in UTF-8; use the file as it was exported")?;
-        let sheet = Sheet::read(text)?;
+        let sheet = layout::in_canvas_order(Sheet::read(text)?)?;
         let layout = Layout::of(&sheet, options)?;
         Ok(Self {
             sheet,
             layout,
             keeps_everything: options.whole_gradebook,
+            overwrites: options.overwrite,
         })
     }
 
@@ -185,6 +197,10 @@ impl Gradebook {
         if let Some(points) = mark.points {
             let new = points.to_string().replace('.', layout.decimal_mark);
             if number(old).is_some_and(|old| old != points) {
+                if !self.overwrites {
+                    let text = format!("left as {old}; --overwrite would change it to {new}");
+                    return note(student, &text);
+                }
                 note(student, &format!("changed from {old} to {new}"));
             }
             edits.insert((row, layout.points), new);
@@ -205,7 +221,15 @@ impl Gradebook {
             // Escape the feedback, because Moodle shows it as HTML and PHP's CSV reader lets a
             // backslash escape a quote.
             let html = partial_escape(mark.feedback.as_str()).replace('\\', "&#92;");
-            edits.insert((row, column), html);
+            let old = &cells[column].text;
+            if self.overwrites || old.is_empty() || *old == html {
+                edits.insert((row, column), html);
+            } else {
+                note(
+                    student,
+                    "feedback left as it is; --overwrite would replace it",
+                );
+            }
         }
     }
 
@@ -221,6 +245,13 @@ impl Gradebook {
                 student,
                 &format!("the hand-in is named {:?}; {advice}", owner.name),
             );
+        }
+        if owner.platform == Some(Platform::Moodle) && self.is_renamed(row, owner) {
+            let text = format!(
+                "matched by number, but the hand-in is named {:?}",
+                owner.name
+            );
+            note(student, &text);
         }
         if owner.is_late || status.contains(" late") {
             note(student, "handed in late; no penalty was applied");

@@ -6,6 +6,7 @@ use faultline_course::{Course, Lesson};
 
 use crate::course::LessonsFolder;
 use crate::failure::{Failure, say};
+use crate::secret;
 
 #[derive(clap::Args)]
 pub struct Task {
@@ -22,8 +23,9 @@ pub struct Task {
         conflicts_with = "step"
     )]
     pub goal: Vec<String>,
-    /// Selects an exercise's runs. 0 gives those of the web app, and any other number adds as many unseen ones.
-    #[arg(long, value_name = "NUMBER", default_value_t = 0)]
+    /// Selects an exercise's runs. 0 gives those of the web app, and any other number adds as many
+    /// unseen ones. `random` draws a secret number, and prints it on standard error for a regrade.
+    #[arg(long, value_name = "NUMBER", default_value_t = 0, value_parser = seed)]
     pub seed: u32,
     /// The points for full marks; defaults to 100.
     #[arg(long, value_name = "NUMBER", value_parser = points)]
@@ -82,6 +84,18 @@ impl Task {
             .cloned()
             .collect())
     }
+}
+
+fn seed(text: &str) -> Result<u32, String> {
+    if text != "random" {
+        let expected = format!("expected `random`, or a number from 0 to {}", u32::MAX);
+        return text.parse().map_err(|_| expected);
+    }
+    let seed = (secret::seed().map_err(|why| why.to_string())? as u32).max(1);
+    say(&format!(
+        "The seed is {seed}. Keep it secret, and use --seed {seed} to repeat these runs."
+    ));
+    Ok(seed)
 }
 
 fn points(text: &str) -> Result<f64, &'static str> {

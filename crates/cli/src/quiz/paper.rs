@@ -1,4 +1,4 @@
-//! A quiz as numbered papers to print, followed by their key.
+//! A quiz as numbered papers to print, or as their keys.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use faultline_course::html::{document as page, unbroken};
@@ -10,12 +10,18 @@ use crate::handout;
 
 const CSS: &str = include_str!("paper.css");
 
-pub fn document(quiz: &Quiz) -> String {
+pub fn papers(quiz: &Quiz) -> String {
+    document("Quiz", quiz, paper)
+}
+
+pub fn keys(quiz: &Quiz) -> String {
+    document("Key to the quiz", quiz, key)
+}
+
+fn document(title: &str, quiz: &Quiz, sheet: fn(&Quiz, usize) -> String) -> String {
     let variants = 0..quiz.pools[0].items.len();
-    let papers = variants.clone().map(|variant| paper(quiz, variant));
-    let keys = variants.map(|variant| key(quiz, variant));
-    let body: String = papers.chain(keys).collect();
-    page("Quiz", &format!("{}{CSS}", handout::CSS), &body)
+    let body: String = variants.map(|variant| sheet(quiz, variant)).collect();
+    page(title, &format!("{}{CSS}", handout::CSS), &body)
 }
 
 fn paper(quiz: &Quiz, variant: usize) -> String {

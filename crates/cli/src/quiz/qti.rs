@@ -87,12 +87,13 @@ fn assessment(id: &str, title: &str, groups: &str) -> String {
 }
 
 /// The contents of `assessment_meta.xml`, a Canvas-specific file that makes the package a graded
-/// quiz.
+/// quiz. By default Canvas would show the answers and the feedback to each student who submits.
 fn settings(id: &str, title: &str, points: usize) -> String {
     format!(
         "<quiz identifier=\"{id}\" xmlns=\"http://canvas.instructure.com/xsd/cccv1p0\">\n\
          <title>{title}</title>\n<quiz_type>assignment</quiz_type>\n\
          <points_possible>{points}</points_possible>\n<shuffle_answers>false</shuffle_answers>\n\
+         <hide_results>always</hide_results>\n<show_correct_answers>false</show_correct_answers>\n\
          <allowed_attempts>1</allowed_attempts>\n<available>false</available>\n</quiz>\n"
     )
 }

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use faultline_assembler::{Assembly, Cache, FOLDERS, Maker};
-use faultline_compiler::{broker_of, wants_no_solutions};
+use faultline_compiler::broker_of;
 use faultline_course::author::{Selection, title_problem};
 use faultline_course::{Course, Diagnostic};
 use faultline_lessons::disk::FileSystem;
@@ -28,10 +28,10 @@ pub struct CourseArgs {
     /// The course's title; defaults to the one in `course.toml`.
     #[arg(long, value_name = "TEXT")]
     title: Option<String>,
-    /// Leave out the solutions of exercises and goals, and the programs that give them away.
+    /// Leave out the solutions and speaker notes of every lesson, the built-in ones too.
     #[arg(long)]
     no_solutions: bool,
-    /// Keep the solutions, even if `course.toml` sets `no_solutions`.
+    /// Keep all solutions and speaker notes, those of your own lessons and edits too.
     #[arg(long, conflicts_with = "no_solutions")]
     with_solutions: bool,
     /// The MQTT broker that a live room offers first, as a `wss://` address; defaults to the one in
@@ -58,6 +58,7 @@ impl CourseArgs {
 pub struct Builder<'a> {
     args: &'a CourseArgs,
     folder: Option<PathBuf>,
+    purpose: Purpose,
 }
 
 /// A site without its tapes and articles, and the assembly that can make them.
@@ -67,7 +68,7 @@ pub struct Draft {
 }
 
 impl<'a> Builder<'a> {
-    pub fn new(args: &'a CourseArgs) -> Result<Self, Failure> {
+    pub fn new(args: &'a CourseArgs, purpose: Purpose) -> Result<Self, Failure> {
         if let Some(problem) = args.title.as_deref().and_then(title_problem) {
             return Err(Failure::Refused(format!("--title: the title {problem}")));
         }
@@ -75,6 +76,7 @@ impl<'a> Builder<'a> {
         Ok(Self {
             args,
             folder: args.lessons.folder(),
+            purpose,
         })
     }
 
@@ -132,12 +134,13 @@ impl<'a> Builder<'a> {
         let broker = self.args.broker.as_ref().or(broker.as_ref());
         site.set_room_defaults(broker, self.args.join_url.as_ref())
             .map_err(Failure::Failed)?;
-        let hides_solutions_by_default = wants_no_solutions(selection) && !self.args.with_solutions;
-        let assembly = if self.args.no_solutions || hides_solutions_by_default {
-            let runner = faultline_tapes::engine();
+        let runner = faultline_tapes::engine();
+        let assembly = if self.args.no_solutions {
             Assembly::without_solutions(selection, course, title, &runner, cache)
-        } else {
+        } else if self.args.with_solutions || self.purpose == Purpose::Preview {
             Assembly::new(selection, course, title)
+        } else {
+            Assembly::for_publishing(selection, course, title, &runner, cache)
         };
         for folder in FOLDERS {
             site.replace_folder(folder, Files::new());

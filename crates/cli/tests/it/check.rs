@@ -194,3 +194,20 @@ fn the_help_names_every_type_of_fault() {
         assert!(listed.contains(kind.name()), "{listed}");
     }
 }
+
+#[test]
+fn a_large_cluster_is_partitioned_by_commands_that_fit() {
+    let line = "check gossip --set nodes=250 --faults partition --until 4s --runs 32 --budget 30m \
+                --exit-code=false --format json";
+    let report = json_of(&line.split(' ').collect::<Vec<_>>());
+    assert!(report["explored"].as_u64() >= Some(32), "{report}");
+}
+
+#[test]
+fn a_counterexample_exits_with_1_unless_that_is_turned_off() {
+    let line = "check quorum --set r=1 --set w=1 --budget 30m";
+    for (flags, code) in [("", 1), ("--exit-code", 1), ("--exit-code=false", 0)] {
+        let words: Vec<_> = line.split(' ').chain(flags.split_whitespace()).collect();
+        assert_eq!(crate::common::faultline(&words).status.code(), Some(code));
+    }
+}

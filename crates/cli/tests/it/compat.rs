@@ -75,7 +75,7 @@ fn collect_fields(value: &Value, path: &str, fields: &mut BTreeSet<String>) {
 
 impl Case {
     /// The fields, words, options and exit code that the reply no longer has.
-    fn removals(&self, reply: &Reply) -> Vec<String> {
+    fn removals(&self, reply: &Reply, corrected_exit: Option<Value>) -> Vec<String> {
         let mut fields = BTreeSet::new();
         for value in serde_json::Deserializer::from_str(&reply.out)
             .into_iter()
@@ -88,7 +88,7 @@ impl Case {
             .out
             .lines()
             .filter(|line| line.starts_with("  -") || line.starts_with("      --"));
-        let flags: Vec<_> = options.flat_map(str::split_whitespace).collect();
+        let flags: Vec<_> = options.flat_map(|line| line.split([' ', '['])).collect();
         let missing = self
             .fields
             .iter()
@@ -103,8 +103,9 @@ impl Case {
                     .iter()
                     .filter(|flag| !flags.contains(&flag.as_str())),
             );
-        let exit =
-            (reply.code != self.exit).then(|| format!("exit code {} {}", self.exit, reply.err));
+        let expected = corrected_exit.unwrap_or(self.exit.into());
+        let exit = (expected != reply.code)
+            .then(|| format!("exit code {expected}, for {} {}", reply.code, reply.err));
         missing.cloned().chain(exit).collect()
     }
 
@@ -152,16 +153,16 @@ fn check_lines(
         let name = format!("{file}:{number}");
         let args: Vec<_> = case.args.iter().map(String::as_str).collect();
         let reply = call(&pinned(""), &args, case.stdin.as_bytes());
-        problems.extend(
-            case.removals(&reply)
-                .iter()
-                .map(|what| format!("{name} {} has lost {what}\n", case.name)),
-        );
         let corrected = |pointer: &str| {
             corrections
                 .get(&(name.clone(), pointer.to_owned()))
                 .cloned()
         };
+        problems.extend(
+            case.removals(&reply, corrected("exit"))
+                .iter()
+                .map(|what| format!("{name} {} has lost {what}\n", case.name)),
+        );
         problems.extend(
             case.differences(&reply, corrected)
                 .iter()
@@ -407,7 +408,7 @@ fn removals_changes_and_unannounced_corrections_are_caught() {
             err: String::new(),
         };
         [
-            case.removals(&reply).len(),
+            case.removals(&reply, None).len(),
             case.differences(&reply, |_| corrected.map(Value::from))
                 .len(),
         ]

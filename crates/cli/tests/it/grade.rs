@@ -358,7 +358,11 @@ fn exit_codes_tell_failures_from_wrong_calls() {
             1,
         ),
         (&format!("run {ids} right.py --exit-code --seeds 1..2"), 0),
-        ("check quorum --set r=1 --set w=1 --budget 30m", 0),
+        ("check quorum --set r=1 --set w=1 --budget 30m", 1),
+        (
+            "check quorum --set r=1 --set w=1 --budget 30m --exit-code=false",
+            0,
+        ),
         (
             "check quorum --set r=1 --set w=1 --budget 30m --exit-code",
             1,

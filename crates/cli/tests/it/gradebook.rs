@@ -248,7 +248,7 @@ fn a_canvas_export_fills_in_one_column() {
         )
     };
     scratch.write("book.csv", gradebook(["", "1,00", ""]));
-    let call = "grade 01-ids in.zip --gradebook book.csv --column IDs";
+    let call = "grade 01-ids in.zip --gradebook book.csv --column IDs --overwrite";
     let whole = scratch.call(&format!("{call} --whole-gradebook")).out;
     assert_eq!(whole, gradebook(["\"3,33\"", "10", "10"]));
     // Canvas would take any other cell, even a blank, to replace a mark entered since the export.
@@ -344,6 +344,8 @@ fn a_moodle_file_has_only_the_rows_that_were_filled_in() {
     let rows = "P1,Al,,30,See me\nP2,Bo,12,30,Good\nP3,Cy,7,30,Oral exam\n";
     scratch.write("book.csv", format!("{headings}{rows}"));
     let reply = scratch.call("grade 01-ids in --gradebook book.csv");
+    assert_eq!(reply.out, format!("{headings}P1,Al,0,30,See me\n"));
+    let reply = scratch.call("grade 01-ids in --gradebook book.csv --overwrite");
     let row = "P1,Al,0,30,The hand-in is empty: no file was handed in.\n";
     assert_eq!(reply.out, format!("{headings}{row}"));
     let note = "earlier feedback is replaced: P1 (Al)\n";
@@ -631,4 +633,64 @@ fn the_autograder_always_writes_results() {
     );
     fs::remove_file(at("source/faultline")).unwrap();
     results(0.0, "did not finish");
+}
+
+#[test]
+fn a_regrade_keeps_what_a_marker_entered_unless_asked() {
+    let scratch = course("book-regrade");
+    for folder in ["Al_1", "Bo_2"] {
+        scratch.write(&format!("in/{folder}_assignsubmission_file/a.py"), SOLUTION);
+    }
+    let headings = "Identifier,Full name,Status,Grade,Maximum grade,Feedback comments\n";
+    let rows = "P1,Al,,2.00,12.50,Copied\nP2,Bo,,12.50,12.50,Well done\n";
+    scratch.write("book.csv", format!("{headings}{rows}"));
+    let call = "grade 01-ids in --gradebook book.csv";
+    let reply = scratch.call(call);
+    assert_eq!(
+        reply.out,
+        format!("{headings}P2,Bo,,12.5,12.50,Well done\n")
+    );
+    for note in ["P1 (Al): left as 2.00", "P2 (Bo): feedback left"] {
+        assert!(reply.err.contains(note), "{reply:?}");
+    }
+    let replaced = scratch.call(&format!("{call} --overwrite")).out;
+    assert_eq!(replaced.matches(",12.5,12.50,Runs passed").count(), 2);
+}
+
+#[test]
+fn a_resaved_canvas_gradebook_gives_the_same_file() {
+    let scratch = course("book-reordered");
+    scratch.write("in/ann_4711_9000_ids.py", SOLUTION);
+    let exported = "Student,ID,Section,Quiz (7),IDs (8)\nPoints Possible,,,5,10\nAnn,4711,A,3,\n";
+    let reordered = "IDs (8),Section,Student,Quiz (7),ID\n10,,Points Possible,5,\n,A,Ann,3,4711\n";
+    let utf16 = format!("\u{feff}{exported}");
+    let utf16: Vec<_> = utf16.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [exported.as_bytes(), reordered.as_bytes(), &utf16] {
+        scratch.write("book.csv", bytes);
+        let reply = scratch.call("grade 01-ids in --gradebook book.csv --column ids");
+        let expected = "Student,ID,Section,IDs (8)\nPoints Possible,,,10\nAnn,4711,A,10\n";
+        assert_eq!(reply.out, expected, "{reply:?}");
+    }
+}
+
+#[test]
+fn a_renamed_moodle_student_is_found_by_number() {
+    let scratch = course("book-renamed");
+    let gradebook =
+        "Identifier;Full name;Status;Grade;Maximum grade\nP1;Al Wu;;;20\nP2;Bo Li;;;20\n";
+    for (prefix, rows) in [("Alex Ng_1", &["P1"][..]), ("Bo Li_1", &[]), ("Cy_3", &[])] {
+        let name = format!("{prefix}_assignsubmission_file");
+        assert_eq!(rows_changed(&scratch, gradebook, &name), rows, "{name}");
+    }
+}
+
+#[test]
+fn a_random_seed_is_printed_for_a_regrade() {
+    let scratch = course("book-random-seed");
+    let reply = scratch.call("grade 01-ids right.py --seed random --format json");
+    let seed = reply.json()["seed"].as_u64().unwrap();
+    assert!(
+        seed > 0 && reply.err.contains(&format!("--seed {seed} ")),
+        "{reply:?}"
+    );
 }

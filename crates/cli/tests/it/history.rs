@@ -195,7 +195,7 @@ fn a_history_from_jepsen_needs_no_options() {
         "lists.txt",
         "4 :invoke :txn [[:r 1 nil]]\n4 :ok :txn [[:r 1 [2 3]]]",
     );
-    let legend = Expect::Text(&[
+    let legend = Expect::Failed(&[
         "read committed no",
         "  T0: read key 1 = [2 3] (lines 1 and 2)",
     ]);
@@ -369,7 +369,8 @@ fn transactions_are_checked_against_four_isolation_levels() {
         ]),
     );
     let args = ["history", &file, "--model", "transactions"];
-    let found = stdout(&[&args[..], &["--format", "json"]].concat());
+    let found = faultline(&[&args[..], &["--format", "json"]].concat()).stdout;
+    let found = String::from_utf8(found).unwrap();
     let mut found: Vec<Value> = found
         .lines()
         .map(|line| serde_json::from_str(line).unwrap())
@@ -419,7 +420,7 @@ fn transactions_are_checked_against_four_isolation_levels() {
     assert_eq!(found, expected);
     check(
         &args,
-        Expect::Text(&[
+        Expect::Failed(&[
             "3: read committed yes, snapshot isolation no, serialisable no, strict no (read skew, G-single: T2",
         ]),
     );
@@ -489,7 +490,7 @@ fn transactions_of_a_run_are_checked() {
     let check_run = |set: &[&str]| {
         let args = ["run", "transactions", "--format", "history"];
         let recorded = file("recorded.jsonl", stdout(&[&args[..], set].concat()));
-        let text = stdout(&[
+        let output = faultline(&[
             "history",
             &recorded,
             "--model",
@@ -497,7 +498,7 @@ fn transactions_of_a_run_are_checked() {
             "--format",
             "json",
         ]);
-        serde_json::from_str::<Value>(&text).expect("a line of JSON")
+        serde_json::from_slice::<Value>(&output.stdout).expect("a line of JSON")
     };
     assert_eq!(check_run(&[])["strict"], json!(true));
     let broken = check_run(&["--set", "without=locks", "--set", "every=100ms"]);
@@ -505,7 +506,7 @@ fn transactions_of_a_run_are_checked() {
 }
 
 #[test]
-fn a_script_can_fail_on_operations_that_never_succeed() {
+fn operations_that_never_succeed_make_a_history_inconclusive() {
     let failed = "0 :invoke :write 1\n0 :fail :write 1\n";
     let aborted = "0 :invoke :txn [[:w 1 1]]\n0 :fail :txn [[:w 1 1]]\n";
     let read = "1 :invoke :read nil\n1 :ok :read nil\n";
@@ -546,14 +547,57 @@ fn a_script_can_fail_on_operations_that_never_succeed() {
     ] {
         let file = file("successes.txt", events.concat());
         let call = |flags: &[&str]| faultline(&[&["history", &file], flags].concat());
-        let found = [call(&[]), call(&["--require-success"])].map(|output| output.status.code());
+        let found = [&["--require-success=false"][..], &[]].map(|flags| call(flags).status.code());
         assert_eq!(found, codes.map(Some), "{events:?}");
-        let text = stdout(&["history", &file]);
+        assert_eq!(call(&["--require-success"]).status.code(), found[1]);
+        let text = String::from_utf8(call(&[]).stdout).unwrap();
         assert!(text.contains(expected_text), "{text}");
         let report: Value = serde_json::from_slice(&call(&["--format=json"]).stdout).unwrap();
         let is_vacuous = events == [failed] || events == [aborted];
         assert_eq!(report["nothing_succeeded"], is_vacuous);
-        assert_eq!(text.contains("--require-success"), is_vacuous, "{text}");
         assert_eq!(report["never_succeeded"], json!(never_succeeded));
+    }
+}
+
+#[test]
+fn transactions_must_be_strictly_serialisable_unless_a_weaker_level_is_chosen() {
+    let stale = transactions(&[&[
+        ("ok", json!([["w", "x", 1]])),
+        ("ok", json!([["r", "x", null]])),
+    ]]);
+    let dirty = transactions(&[&[
+        ("aborted", json!([["a", "x", 1]])),
+        ("ok", json!([["r", "x", [1]]])),
+    ]]);
+    for (content, flags, code) in [
+        (&stale, &[][..], 1),
+        (&stale, &["--level", "serializable"], 0),
+        (&dirty, &["--level", "read-committed"], 1),
+    ] {
+        let file = file("levels.jsonl", content);
+        let output = faultline(&[&["history", &file], flags].concat());
+        assert_eq!(output.status.code(), Some(code), "{flags:?}");
+    }
+}
+
+#[test]
+fn a_run_that_outlasts_its_history_is_undecided_and_cannot_be_exported() {
+    let run = |words: &str| faultline(&words.split(' ').collect::<Vec<_>>());
+    let kv = "run kv --set clients=5 --set every=0.3s --until 11m --format";
+    let report: Value = serde_json::from_slice(&run(&format!("{kv} json")).stdout).unwrap();
+    assert_eq!(report["linearizability"], "undecided");
+    let metric = |name: &str| report["metrics"][name].as_f64().unwrap();
+    assert_eq!([metric("linearizable"), metric("undecided")], [0.0, 1.0]);
+    assert!(metric("explained") <= 10_000.0 && metric("answered") > 10_000.0);
+    for (words, limit) in [
+        (kv, "10,000 operations"),
+        (
+            "run transactions --set every=100ms --until 10m --format",
+            "1,000 transactions",
+        ),
+    ] {
+        let output = run(&format!("{words} history"));
+        let error = String::from_utf8(output.stderr).unwrap();
+        assert!(output.stdout.is_empty() && error.contains(limit), "{error}");
     }
 }

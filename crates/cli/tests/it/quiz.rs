@@ -29,10 +29,10 @@ fn quiz(format: &str, seed: u64) -> Vec<u8> {
     let output = call(&format!(
         "60-bucket --variants 2 --seed {seed} --format {format} --site {SITE}"
     ));
-    assert!(
-        output.status.success() && output.stderr.is_empty(),
-        "{output:?}"
-    );
+    let notes = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{notes}");
+    assert_eq!(notes.contains("Review options"), format == "moodle");
+    assert_eq!(notes.lines().count(), usize::from(format == "moodle"));
     output.stdout
 }
 
@@ -127,6 +127,7 @@ fn a_quiz_that_cannot_be_written_is_refused() {
         ("01-nodes", "has no practice problems; allowed: 60-bucket"),
         ("60-buckets", "is not a lesson"),
         ("60-bucket 60-bucket", "named twice"),
+        ("60-bucket --key", "--seed"),
         ("60-bucket --site example.edu", "https://"),
         ("60-bucket --out nowhere/quiz.html", "does not exist"),
     ] {
@@ -146,7 +147,13 @@ fn a_quiz_that_cannot_be_written_is_refused() {
 
 #[test]
 fn each_paper_has_one_problem_of_each_kind_and_only_the_key_has_answers() {
-    let html = String::from_utf8(quiz("html", 7)).unwrap();
+    let papers = String::from_utf8(quiz("html", 7)).unwrap();
+    assert!(!papers.contains("Seed") && !papers.contains("Answer:"));
+    let keys = call(&format!(
+        "60-bucket --variants 2 --seed 7 --key --site {SITE}"
+    ))
+    .stdout;
+    let html = papers + str::from_utf8(&keys).unwrap();
     let html = html.replace('\u{a0}', " ");
     let parts: Vec<_> = html.split("<article").skip(1).collect();
     assert_eq!(parts.len(), 4);
@@ -220,6 +227,8 @@ fn canvas_gets_a_group_for_each_kind_and_no_mistake_earns_marks() {
         elements(&settings, "title>"),
         ["Quiz: Buckets &amp; &lt;bursts&gt;"]
     );
+    assert_eq!(elements(&settings, "hide_results>"), ["always"]);
+    assert_eq!(elements(&settings, "show_correct_answers>"), ["false"]);
     let groups = elements(&xml, "section ident=\"faultline");
     assert_eq!((groups.len(), files.len()), (2, 6));
     for group in groups {
@@ -246,4 +255,34 @@ fn canvas_gets_a_group_for_each_kind_and_no_mistake_earns_marks() {
                 .contains(field(&problem["mistakes"][0], "feedback"))
         );
     }
+}
+
+#[test]
+fn by_default_the_seed_is_secret_and_is_printed_for_the_instructor() {
+    let [first, second] = [(); 2].map(|()| Reply::from(call("60-bucket --format json")));
+    let seed = &first.json()["seed"];
+    assert_ne!(*seed, second.json()["seed"]);
+    assert!(
+        first.err.contains(&format!("The seed is {seed}.")),
+        "{first:?}"
+    );
+    let again = call(&format!("60-bucket --format json --seed {seed}"));
+    assert_eq!(Reply::from(again).out, first.out);
+}
+
+#[test]
+#[cfg(unix)]
+fn a_failed_write_leaves_the_earlier_file_and_nothing_else() {
+    let scratch = Scratch::new("quiz-full-disk");
+    scratch.write("quiz.html", "Last week's quiz");
+    let program = env!("CARGO_BIN_EXE_faultline");
+    let quiz = format!("'{program}' quiz --lessons '{COURSE}' 60-bucket --out quiz.html");
+    let reply = scratch.shell(&format!("trap '' XFSZ; ulimit -f 5; {quiz}"));
+    fails(reply, 2, "cannot write quiz.html");
+    assert_eq!(scratch.read("quiz.html"), "Last week's quiz");
+    assert_eq!(scratch.shell("ls -A").out, "quiz.html\n");
+
+    let private = format!("chmod 600 quiz.html; {quiz}; ls -l quiz.html");
+    assert!(scratch.shell(&private).out.starts_with("-rw-------"));
+    assert!(scratch.read("quiz.html").contains("Paper 4"));
 }

@@ -15,7 +15,7 @@ fn the_course_file_withholds_solutions_and_names_a_broker() {
     edit(
         &scratch,
         COURSE,
-        "no_solutions = false",
+        "with_solutions = []",
         "no_solutions = true",
     );
     edit(&scratch, COURSE, "# broker =", "broker =");
@@ -35,7 +35,7 @@ fn the_course_file_withholds_solutions_and_names_a_broker() {
         fails(
             scratch.call(command),
             1,
-            "course.toml:8:10: broker: expected",
+            "course.toml:9:10: broker: expected",
         );
     }
     // At the end of the file, the setting belongs to a track, and must not be ignored.
@@ -91,4 +91,72 @@ fn a_forks_folder_takes_the_place_of_the_lessons_in_an_older_program() {
     edit(&scratch, text, "30-once-or-twice", "https://example.edu/");
     let reply = succeeds(scratch.call(&as_fork));
     assert!(reply.out.contains("Our lessons: 60-mine\n"), "{reply:?}");
+}
+
+#[test]
+fn by_default_only_the_built_in_solutions_and_notes_are_published() {
+    const NOTE: &str = "Ask what";
+    const EDITED_NOTE: &str = "Call on the back row.";
+    const BUILT_IN: &str = "self.reply(msg, echo=msg.echo)";
+    let scratch = course("own-solutions");
+    edit(&scratch, COURSE, "include = []", "include = ['31-echo']");
+    let edits = format!("format = 9\nlesson = '31-echo'\n[about]\nnotes = '{EDITED_NOTE}'\n");
+    scratch.write("lessons/edits/31-echo.edits.toml", edits);
+    let published = |options: &str, summary: &str| {
+        let reply = succeeds(scratch.call(&format!("{SITE} {options}")));
+        assert!(reply.out.contains(summary), "{reply:?}");
+        let site = Published::read(&scratch);
+        [SECRET, NOTE, EDITED_NOTE, BUILT_IN].map(|text| site.has(text))
+    };
+    let split = "published for 31-echo, and withheld for 60-mine. The notes in edits are withheld.";
+    assert_eq!(published("", split), [false, false, false, true]);
+    assert_eq!(
+        published("--with-solutions", "withheld for no lesson"),
+        [true; 4]
+    );
+    assert_eq!(
+        published("--no-solutions", "published for no lesson"),
+        [false; 4]
+    );
+
+    // Earlier templates wrote this line, so it is not the author's request.
+    edit(
+        &scratch,
+        COURSE,
+        "with_solutions = []",
+        "no_solutions = false",
+    );
+    assert_eq!(published("", split), [false, false, false, true]);
+    edit(
+        &scratch,
+        COURSE,
+        "no_solutions = false",
+        "with_solutions = ['60-mine']",
+    );
+    assert_eq!(
+        published("", "withheld for no lesson"),
+        [true, true, false, true]
+    );
+    edit(&scratch, COURSE, "['60-mine']", "['all']");
+    assert_eq!(published("", "withheld for no lesson"), [true; 4]);
+}
+
+#[test]
+fn notes_are_withheld_from_a_lesson_without_exercises() {
+    let scratch = course("own-notes");
+    std::fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
+    crate::goals::add_lessons(&scratch);
+    let file = "lessons/01-leader/lesson.md";
+    scratch.write(
+        file,
+        scratch.read(file) + "\n## Notes\n\n- The exam asks this.\n",
+    );
+    for (options, has_note) in [
+        ("--with-solutions", true),
+        ("", false),
+        ("--no-solutions", false),
+    ] {
+        succeeds(scratch.call(&format!("{SITE} --only 01-leader {options}")));
+        assert_eq!(Published::read(&scratch).has("The exam asks"), has_note);
+    }
 }

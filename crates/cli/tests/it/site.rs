@@ -140,7 +140,11 @@ fn a_briefs_answer_is_never_searched_and_can_be_withheld() {
     let scratch = course("brief-site");
     fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
     succeeds(scratch.call("new tickets --brief"));
-    for (option, is_shown) in [("", true), ("--no-solutions", false)] {
+    for (option, is_shown) in [
+        ("--with-solutions", true),
+        ("", false),
+        ("--no-solutions", false),
+    ] {
         succeeds(scratch.call(&format!("{SITE} {option}")));
         let site = Published::read(&scratch);
         let search = String::from_utf8_lossy(site.versioned("course/search.bin"));
@@ -376,7 +380,7 @@ fn a_site_has_the_chosen_lessons_under_its_own_title() {
         "\"Distributed systems\"",
         "'R&D <\"1\">'",
     );
-    succeeds(scratch.call(&format!("{SITE} --include 01-nodes")));
+    succeeds(scratch.call(&format!("{SITE} --include 01-nodes --with-solutions")));
     let site = Published::read(&scratch);
 
     let index = site.index();
@@ -408,7 +412,7 @@ fn a_site_has_the_chosen_lessons_under_its_own_title() {
 
     let worker = scratch.read("public/sw.js");
     let (_, list) = worker.split_once("FILES = ").unwrap();
-    let list: BTreeMap<String, String> =
+    let list: BTreeMap<String, (String, u64)> =
         serde_json::from_str(list.split_once(';').unwrap().0).unwrap();
     let is_listed = |name: &str| list.contains_key(&name.replace("/index.html", "/"));
     let mut not_precached = Vec::from([".faultline-site", "index.html", "sw.js"].map(String::from));
@@ -432,7 +436,9 @@ fn a_site_has_the_chosen_lessons_under_its_own_title() {
 #[test]
 fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
     let scratch = course("articles");
-    succeeds(scratch.call(&format!("{SITE} --url https://example.edu/r&d")));
+    succeeds(scratch.call(&format!(
+        "{SITE} --url https://example.edu/r&d --with-solutions"
+    )));
     let article = scratch.read("public/read/60-mine/index.html");
     let address = "https://example.edu/r&amp;d/read/60-mine/";
     let style = format!(
@@ -639,7 +645,7 @@ fn without_solutions_no_file_has_one() {
         &format!("Hint: `{SECRET}`. Ask what"),
     );
 
-    succeeds(scratch.call(SITE));
+    succeeds(scratch.call(&format!("{SITE} --with-solutions")));
     let with = Published::read(&scratch);
     assert!(with.has(SECRET) && with.has("sum(paid.values())"));
     let reply = succeeds(scratch.call(&format!("{SITE} --no-solutions")));
@@ -681,7 +687,7 @@ fn without_solutions_a_goal_keeps_only_its_written_hints() {
         postcard::from_bytes(Published::read(&scratch).versioned("course/01-leader.goals.bin"))
             .unwrap()
     };
-    let mut expected = goals("");
+    let mut expected = goals("--with-solutions");
     assert_eq!(expected[0].solution, ["partition 3"]);
     for goal in &mut expected {
         goal.solution.clear();
@@ -853,17 +859,18 @@ fn a_program_that_raises_is_reported_unless_it_is_the_learners_to_finish() {
         "{ from = \"3s\" }",
         "{ from = '3s', commands = ['tell n1 audit'] }",
     );
+    let site = format!("{SITE} --with-solutions");
     let solution = "lessons/60-mine/solution.py";
     scratch.write(
         solution,
         scratch.read(solution) + "\n    def on_audit(self, msg):\n        pass\n",
     );
-    assert_eq!(succeeds(scratch.call(SITE)).err, "");
+    assert_eq!(succeeds(scratch.call(&site)).err, "");
     assert!(Published::read(&scratch).tapes().len() >= 4);
 
     edit(&scratch, solution, "pass", "1 / 0");
     assert!(
-        succeeds(scratch.call(SITE))
+        succeeds(scratch.call(&site))
             .err
             .contains("a step of 60-mine fails")
     );
@@ -934,7 +941,9 @@ impl Drop for Server {
 fn the_preview_uses_the_tapes_and_articles_of_a_published_page() {
     let scratch = course("carried");
     scratch.write("page/app.bin", "The compressed program.");
-    succeeds(scratch.call(&format!("{SITE} --url https://example.edu/")));
+    succeeds(scratch.call(&format!(
+        "{SITE} --url https://example.edu/ --with-solutions"
+    )));
     let site = Published::read(&scratch);
     // The server caches every tape or article that it makes, so no cache means that it made none.
     let has_made_anything = || scratch.0.join("cache").exists();

@@ -4,7 +4,7 @@ use std::iter;
 use std::ops::Range;
 
 use super::Options;
-use super::sheet::{Cell, Sheet};
+use super::sheet::{Cell, Edits, Sheet};
 use crate::grade::owner::Platform;
 
 pub struct Layout {
@@ -61,7 +61,12 @@ impl Layout {
         let assignments =
             (section + 1..possible.len()).filter_map(|at| Some((at, title_and_id(heading(at))?)));
         let chosen = assignments.clone().filter(|&(at, (title, id))| {
-            (options.column.as_deref()).is_none_or(|name| [heading(at), title, id].contains(&name))
+            (options.column.as_deref()).is_none_or(|name| {
+                let name = name.trim().to_lowercase();
+                [heading(at), title, id]
+                    .iter()
+                    .any(|text| text.to_lowercase() == name)
+            })
         });
         let [(points, _)] = chosen.collect::<Vec<_>>()[..] else {
             return Err(choose_column_message(
@@ -158,6 +163,35 @@ impl Layout {
     pub fn name(&self, row: &[Cell]) -> String {
         format!("{} ({})", row[0].text, row[1].text)
     }
+}
+
+/// The columns with which Canvas's importer expects a gradebook to begin, in their order.
+const CANVAS_START: [&str; 9] = [
+    "Student",
+    "LastName",
+    "FirstName",
+    "ID",
+    "SIS User ID",
+    "SIS Login ID",
+    "Integration ID",
+    "Root Account",
+    "Section",
+];
+
+/// Restores the order of a Canvas gradebook's first columns, which a spreadsheet may have changed.
+pub fn in_canvas_order(sheet: Sheet) -> Result<Sheet, String> {
+    let has = |heading| column(&sheet, heading).is_some();
+    let start: Vec<_> = (CANVAS_START.iter())
+        .filter_map(|heading| column(&sheet, heading))
+        .collect();
+    let is_canvas = has("ID") && has("Section") && (has("Student") || has("LastName"));
+    if !is_canvas || start.iter().copied().eq(0..start.len()) {
+        return Ok(sheet);
+    }
+    let rest = (0..sheet.rows[0].len()).filter(|at| !start.contains(at));
+    let columns: Vec<_> = start.iter().copied().chain(rest).collect();
+    let rows = (0..sheet.rows.len()).collect();
+    Sheet::read(sheet.excerpt(&rows, &columns, &Edits::new()))
 }
 
 /// Parses a number. As in Canvas's importer, the last point or comma is the decimal mark.

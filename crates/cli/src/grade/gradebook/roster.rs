@@ -4,7 +4,7 @@ use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
 use super::Gradebook;
-use super::layout::digits_at_end;
+use super::layout::{column, digits_at_end};
 use super::sheet::Cell;
 use crate::grade::owner::{Owner, Platform, is_short_id};
 
@@ -101,8 +101,37 @@ impl Gradebook {
         participant(&|listed| as_file_name(listed) == name).or_else(|_| {
             self.members(&owner.name, as_zip_name)
                 .or_else(|| self.members(&owner.name, as_file_name))
-                .unwrap_or_else(|| participant(&is_part_of_name))
+                .unwrap_or_else(|| {
+                    participant(&is_part_of_name).or_else(|_| self.renamed_participant(owner))
+                })
         })
+    }
+
+    /// The participant with a hand-in's number, whose name has changed since. If the number could be
+    /// a group's instead, a part of the name must have stayed.
+    fn renamed_participant(&self, owner: &Owner) -> Rows {
+        let has_no_groups =
+            column(&self.sheet, "Status").is_some() && column(&self.sheet, "Group").is_none();
+        let given = words(&owner.name);
+        let is_namesake = |row: &[Cell]| words(&self.full_name(row)) == given;
+        if !self.matching(&is_namesake).is_empty() {
+            return Err(NO_MATCH);
+        }
+        self.single_match(&[&|row| {
+            let listed = words(&self.full_name(row));
+            Some(digits_at_end(&row[self.layout.id].text)) == owner.id.as_deref()
+                && (has_no_groups || listed.iter().any(|word| given.contains(word)))
+        }])
+    }
+
+    /// Whether a row has a Moodle hand-in's number, but another name.
+    pub(super) fn is_renamed(&self, row: usize, owner: &Owner) -> bool {
+        let given = words(&owner.name);
+        let name = self.cell(row, "Full name");
+        Some(digits_at_end(&self.sheet.rows[row][self.layout.id].text)) == owner.id.as_deref()
+            && as_file_name(name) != as_file_name(&owner.name)
+            && !words(name).iter().all(|word| given.contains(word))
+            && self.members(&owner.name, as_file_name).is_none()
     }
 
     /// The rows of a group's members; none if no group has this name. Names are compared after

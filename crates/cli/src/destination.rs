@@ -1,6 +1,7 @@
 //! Checking and writing the file that `--out` names.
 
-use std::fs;
+use std::fs::{self, File};
+use std::io::{self, Write as _};
 use std::path::{self, Path};
 
 use same_file::is_same_file;
@@ -31,7 +32,31 @@ pub fn check<'a>(out: &Path, inputs: impl IntoIterator<Item = &'a Path>) -> Resu
 }
 
 pub fn write(out: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    fs::write(out, bytes).map_err(|why| refused(out, &why.to_string()))
+    replace(out, bytes).map_err(|why| refused(out, &why.to_string()))
+}
+
+/// Writes beside a file and then renames, so that a failed write leaves the earlier file whole.
+pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let earlier = fs::metadata(path).ok();
+    let path = match &earlier {
+        // A device or a pipe, such as /dev/stdout, cannot be replaced.
+        Some(earlier) if !earlier.is_file() => return fs::write(path, bytes),
+        Some(earlier) if earlier.permissions().readonly() => {
+            return Err(io::ErrorKind::PermissionDenied.into());
+        }
+        Some(_) => path.canonicalize()?,
+        None => path::absolute(path)?,
+    };
+    // Unlike an ordinary temporary file, this one gets the permissions of any new file.
+    let folder = path.with_file_name("");
+    let mut partial = tempfile::Builder::new().make_in(folder, |path| File::create_new(path))?;
+    if let Some(earlier) = earlier {
+        partial.as_file().set_permissions(earlier.permissions())?;
+    }
+    partial.as_file_mut().write_all(bytes)?;
+    partial.as_file().sync_all()?;
+    partial.persist(path)?;
+    Ok(())
 }
 
 fn refused(out: &Path, why: &str) -> Failure {

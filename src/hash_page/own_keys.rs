@@ -205,9 +205,9 @@ fn KeysForm(props: &Props) -> Html {
                 .child(el("label").text("or open a file: ").child(chooser)),
         )
         .child(
-            el("p").class("muted").text(
-                "Your keys are not uploaded, but the page's address contains them if they fit.",
-            ),
+            el("p")
+                .class("muted")
+                .text("Your keys stay in this tab, unless you choose to put them in a link."),
         )
         .into()
 }

@@ -91,6 +91,10 @@ impl Component for Screen {
         if let Some(notice) = opening.notice {
             ctx.props().site.on_run_notice.emit(notice);
         }
+        if let Keys::Own(keys) = &opening.setup.keys {
+            // Keys that came in a link are about to leave the address.
+            resume::remember_keys(keys);
+        }
         let mut screen = Self {
             playground: Playground::new(opening.setup, resume::versions()),
             program: Program::new(opening.text, link),

@@ -19,7 +19,7 @@ pub struct Props {
 
 #[component]
 pub fn Share(props: &Props) -> Html {
-    let wants_keys = use_state(|| true);
+    let wants_keys = use_state(|| false);
     let outcome = use_state(|| "");
     // Recompute the links when the setup changes, because a file of keys can be dropped on the page
     // while this dialog is open.
@@ -49,9 +49,7 @@ pub fn Share(props: &Props) -> Html {
         Some(keys) if *wants_keys => format!(
             "The link opens both hashes, and contains your {keys}. Anyone who has it can read them."
         ),
-        Some(_) => "The link opens both hashes, with numbered keys instead of yours. Copy it from \
-                    here, because the address bar still contains your keys."
-            .to_owned(),
+        Some(_) => "The link opens both hashes, with numbered keys instead of yours.".to_owned(),
     };
     let include = (own_key_count.is_some() && with_keys.is_some()).then(|| {
         let outcome = outcome.setter();

@@ -117,10 +117,11 @@ impl Setup {
         Ok(format!("{ADDRESS}?{QUERY}{VERSION}.{body}"))
     }
 
-    /// The address for the browser's address bar. It includes the learner's own keys if they fit.
+    /// The address for the browser's address bar. It leaves out the learner's own keys, because the
+    /// browser keeps every address in its history.
     pub fn to_page_address(&self) -> String {
-        let address = self.to_address(true).or_else(|_| self.to_address(false));
-        address.unwrap_or_else(|_| ADDRESS.to_owned())
+        self.to_address(false)
+            .unwrap_or_else(|_| ADDRESS.to_owned())
     }
 
     fn has_long_program(&self) -> bool {

@@ -75,7 +75,7 @@ async fn two_hashes_are_compared_on_dropped_keys_and_their_link_reopens() -> Res
         page.assert_accessible().await?;
 
         a_column_is_chosen_and_a_paste_keeps_typed_keys(page).await?;
-        keys_are_left_out_on_request(page).await
+        keys_are_shared_only_on_request(page).await
     })
     .await
 }
@@ -112,22 +112,25 @@ async fn a_column_is_chosen_and_a_paste_keeps_typed_keys(page: &Page) -> Result<
     page.resize(390, 750).await
 }
 
-async fn keys_are_left_out_on_request(page: &Page) -> Result<()> {
+async fn keys_are_shared_only_on_request(page: &Page) -> Result<()> {
     page.click("#share-run").await?;
     // The link must follow keys that arrive while the dialog is open.
     drop_file(page, "keys.txt", "ada@clinic\ngrace@clinic\nalan@clinic").await?;
-    page.wait_for_text("#hash-share-about", "contains your 3 keys")
-        .await?;
-    let link = "return document.getElementById('hash-link').value;";
-    ensure!(unpacked(page, link).await?.contains("alan@clinic"));
-    page.click("#hash-share-keys").await?;
     page.wait_for_text("#hash-share-about", "numbered keys")
         .await?;
-    let contents = unpacked(page, link).await?;
-    ensure!(!contents.contains("clinic"), "the link has {contents}");
+    settled(page).await?;
+    let link = "return document.getElementById('hash-link').value;";
+    for script in [link, "return location.hash;"] {
+        let contents = unpacked(page, script).await?;
+        ensure!(!contents.contains("clinic"), "{script} gives {contents}");
+    }
+    page.click("#hash-share-keys").await?;
+    page.wait_for_text("#hash-share-about", "contains your 3 keys")
+        .await?;
+    ensure!(unpacked(page, link).await?.contains("alan@clinic"));
     press(page, [Key::Escape.into()]).await?;
 
-    // These keys do not fit in the address, so the tab has to remember the chosen key.
+    // These keys would not even fit in a link. The tab remembers them, and the chosen key.
     let long_keys = (0..1_000).map(|index| format!("{index:0>300}\n"));
     let keys = long_keys.collect::<String>() + "edsger@clinic";
     drop_file(page, "keys.txt", &keys).await?;

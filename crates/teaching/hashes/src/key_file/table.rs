@@ -12,7 +12,7 @@ use super::{
 
 /// The separators to try. If several fit equally well the last wins, because a file separated by
 /// semicolons may also contain decimal commas.
-const SEPARATORS: [u8; 3] = [b',', b';', b'\t'];
+const SEPARATORS: [u8; 3] = *b",;\t";
 /// How many rows are sampled to work out the layout.
 const ROWS_SAMPLED: usize = 200;
 const MAX_TITLE_ROWS: usize = 5;

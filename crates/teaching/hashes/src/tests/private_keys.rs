@@ -37,6 +37,8 @@ fn no_key_is_left_in_a_link_without_keys() {
         let [with, without] = [true, false].map(|has_keys| playground.setup().to_address(has_keys));
         assert!(mentions(&with.unwrap(), DOMAIN), "{actions:?}");
         assert!(!mentions(&without.unwrap(), DOMAIN), "{actions:?}");
+        let page_address = playground.setup().to_page_address();
+        assert!(!mentions(&page_address, DOMAIN), "{actions:?}");
     }
 }
 

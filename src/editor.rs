@@ -52,9 +52,6 @@ lazy! { editor:
 impl Lazy for Entries {
     async fn load() -> Result<&'static Self, LoadFailed> {
         let (entries, style) = join(load(), load_style("editor/style.css")).await;
-        // Tells static/page/start.js to add the editor to the offline copy, which omits it until
-        // now.
-        dom::announce("editor-loaded");
         style.and(entries)
     }
 }

@@ -7,6 +7,7 @@ mod home;
 mod live_demo;
 pub(crate) mod loaded;
 mod node_test;
+mod offline;
 mod paths;
 mod results;
 pub(crate) mod review;
@@ -175,6 +176,7 @@ fn Footer(props: &Props) -> Html {
         ))
         .child(lesson_page::menu::glossary().id("glossary-link"))
         .child(notices_link())
+        .child(html! { <offline::OfflineButton /> })
         .child(
             button_of("plain", "Your progress and backup")
                 .id("your-progress")

@@ -15,7 +15,7 @@ import { savesData } from "./dom.js";
 
 const UNLOADED = "The simulation did not load. Check your connection and reload the page.";
 const STOPPED = "The simulation has stopped. Reload the page to start it again.";
-/** Keeping the whole site is work, and the figures come first. */
+/** The figures come before the offline copy. */
 const KEEP_AFTER_MS = 5000;
 
 /** @param {string} name A file of this version of the site. */
@@ -63,8 +63,9 @@ async function load() {
 function keepOffline() {
   const isPublished = document.querySelector("meta[name=version]")?.getAttribute("content");
   if (!isPublished || savesData || window.top !== window) return;
-  const registered = navigator.serviceWorker?.register("../../sw.js", { updateViaCache: "none" });
-  registered?.catch((error) => console.info("Not kept:", error));
+  import(address("shared/offline.js"))
+    .then(({ keepOpened }) => keepOpened())
+    .catch((error) => console.info("Not kept:", error));
 }
 
 /** @param {Request} request */

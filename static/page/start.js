@@ -77,7 +77,11 @@ function fail(reason) {
 
 window.addEventListener("unloaded", () => beginAgain().catch(() => {})); // Then it says so itself.
 
-// Keeps the whole site on the device, and says when there is a new version of it.
+const loadOffline = () => import(new URL("shared/offline.js", site));
+// The home page's dialog needs <offline-copy>.
+window.addEventListener("offline-dialog", () => loadOffline().catch(() => {}));
+
+// Keeps what is opened on the device, and says when there is a new version of the site.
 async function keep() {
   const worker = navigator.serviceWorker;
   let kept = worker.controller;
@@ -87,7 +91,7 @@ async function keep() {
     if (kept) location.reload();
     kept = worker.controller;
   });
-  const registration = await worker.register("sw.js", { updateViaCache: "none" });
+  const registration = await (await loadOffline()).keepOpened();
   const tell = () => {
     if (registration.waiting && kept) window.dispatchEvent(new Event("new-version"));
   };
@@ -96,13 +100,6 @@ async function keep() {
   window.addEventListener("take-over", () => registration.waiting?.postMessage("take-over"));
   watch();
   tell();
-  // A newer version may have made its copy already, without the editor.
-  const keepEditor = async () => {
-    const { active, waiting, installing } = await worker.ready;
-    for (const version of [active, waiting, installing]) version?.postMessage("keep-editor");
-  };
-  window.addEventListener("editor-loaded", keepEditor);
-  if (document.getElementById("editor/style.css")) keepEditor();
   // This protects the copy when the disk fills up. Firefox would ask the reader.
   if (!isWebKit && !CSS.supports("-moz-appearance", "none")) await navigator.storage?.persist?.();
 }
@@ -214,6 +211,6 @@ const wanted = window.top === window && !navigator.connection?.saveData;
 if (published && wanted && navigator.serviceWorker) {
   // Where it is refused, the page works all the same, with a network.
   const start = () => keep().catch((error) => console.info("Not kept:", error));
-  // To keep a whole site is work, and the page comes up first.
+  // The page comes up first.
   setTimeout(start, 5000);
 }

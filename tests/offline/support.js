@@ -43,7 +43,7 @@ export function kept(files) {
  */
 export function worker(version, files, caches, onDownload) {
   const hashes = Object.entries(files).map(([path, content]) => {
-    return [path, `sha256-${createHash("sha256").update(content).digest("base64")}`];
+    return [path, [`sha256-${createHash("sha256").update(content).digest("base64")}`, content.length]];
   });
   const list = JSON.stringify(Object.fromEntries(hashes));
   const script = SCRIPT.replace('""', `"${version}"`).replace("FILES = {}", `FILES = ${list}`);
@@ -66,6 +66,7 @@ export function worker(version, files, caches, onDownload) {
     btoa,
     addEventListener: (/** @type {string} */ name, /** @type {() => void} */ listener) => (listeners[name] = listener),
     crypto: webcrypto,
+    navigator: {},
     registration,
     clients: { claim() {} },
     caches: {
@@ -76,10 +77,33 @@ export function worker(version, files, caches, onDownload) {
     },
     fetch: async (/** @type {string} */ path) => {
       await onDownload(path);
-      return new Response(files[path]);
+      const content = files[path] ?? files[path.slice(SCOPE.length)];
+      return new Response(content, { status: content === undefined ? 404 : 200 });
     },
   });
-  /** @type {(name: string) => Promise<void>} */
-  const dispatch = (name) => new Promise((waitUntil) => listeners[name]({ waitUntil }));
-  return { registration, install: () => dispatch("install"), activate: () => dispatch("activate") };
+  /** @type {(name: string, event?: object) => Promise<void>} */
+  const dispatch = (name, event) => new Promise((waitUntil) => listeners[name]({ waitUntil, ...event }));
+  return {
+    registration,
+    install: () => dispatch("install"),
+    activate: () => dispatch("activate"),
+    /** Sends a page's message, and returns the answer once the work is over. @param {unknown} data */
+    async tell(data) {
+      /** @type {Record<string, number | boolean>} */
+      const status = {};
+      const port = { postMessage: (/** @type {object} */ answer) => Object.assign(status, answer) };
+      await dispatch("message", { data, ports: [port] }).catch(() => {});
+      return status;
+    },
+    /** Makes a page's request, and waits for the work that follows it. @param {string} path */
+    async request(path) {
+      /** @type {Promise<unknown>[]} */
+      const work = [];
+      const request = { method: "GET", url: address(path) };
+      /** @type {Response} */
+      const response = await new Promise((respondWith) => listeners.fetch({ request, respondWith, waitUntil: work.push.bind(work) }));
+      await Promise.all(work);
+      return response.text();
+    },
+  };
 }

@@ -19,6 +19,7 @@ pub struct Site {
     address: SocketAddr,
     base: String,
     stopped: Arc<AtomicBool>,
+    sent: Arc<Mutex<Vec<PathBuf>>>,
     listener: Option<JoinHandle<()>>,
 }
 
@@ -29,7 +30,9 @@ impl Site {
         let listener = listen_on_new_port().context("no free port")?;
         let address = listener.local_addr()?;
         let stopped = Arc::new(AtomicBool::new(false));
+        let sent = Arc::<Mutex<Vec<PathBuf>>>::default();
         let listener = thread::spawn({
+            let sent = Arc::clone(&sent);
             let stopped = Arc::clone(&stopped);
             let folder_and_base: Arc<(PathBuf, String)> =
                 Arc::new((folder.to_path_buf(), base.to_owned()));
@@ -41,9 +44,12 @@ impl Site {
                     // Use a thread per connection, because a browser may open one in advance and
                     // leave it idle while it waits on another.
                     let folder_and_base = Arc::clone(&folder_and_base);
+                    let sent = Arc::clone(&sent);
                     thread::spawn(move || {
                         // A browser that went away in the middle is no failure.
-                        let _ = answer(connection, &folder_and_base.0, &folder_and_base.1);
+                        let file = answer(connection, &folder_and_base.0, &folder_and_base.1);
+                        let mut sent = sent.lock().unwrap_or_else(PoisonError::into_inner);
+                        sent.extend(file.ok().flatten());
                     });
                 }
             }
@@ -52,6 +58,7 @@ impl Site {
             address,
             base: base.to_owned(),
             stopped,
+            sent,
             listener: Some(listener),
         })
     }
@@ -59,6 +66,14 @@ impl Site {
     /// The address of the start page, with a slash at its end.
     pub fn address(&self) -> String {
         format!("http://{}{}", self.address, self.base)
+    }
+
+    /// Every file that has been sent, to a page or to its workers, as often as it was.
+    pub fn sent(&self) -> Vec<PathBuf> {
+        self.sent
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
     }
 }
 
@@ -90,8 +105,8 @@ fn listen_on_new_port() -> io::Result<TcpListener> {
     }
 }
 
-/// Reads one request and answers it.
-fn answer(mut connection: TcpStream, folder: &Path, base: &str) -> io::Result<()> {
+/// Reads one request and answers it. Returns the file that it sent, if any.
+fn answer(mut connection: TcpStream, folder: &Path, base: &str) -> io::Result<Option<PathBuf>> {
     connection.set_read_timeout(Some(Duration::from_secs(60)))?;
     let mut lines = BufReader::new(connection.try_clone()?).lines();
     let request = lines.next().transpose()?.unwrap_or_default();
@@ -104,7 +119,7 @@ fn answer(mut connection: TcpStream, folder: &Path, base: &str) -> io::Result<()
     let method = words.next().unwrap_or_default();
     let target = words.next().unwrap_or_default();
     let path = file_of(target, folder, base).filter(|path| path.is_file());
-    let file = path.and_then(|path| Some((File::open(&path).ok()?, path)));
+    let file = (path.as_ref()).and_then(|path| Some((File::open(path).ok()?, path)));
     let (status, content_type, file) = match (method, file) {
         ("GET" | "HEAD", Some((file, path))) => {
             let content_type = mime_guess::from_path(path).first_or_octet_stream();
@@ -135,7 +150,8 @@ fn answer(mut connection: TcpStream, folder: &Path, base: &str) -> io::Result<()
             &mut connection,
         )?;
     }
-    connection.flush()
+    connection.flush()?;
+    Ok(path.filter(|_| method == "GET"))
 }
 
 /// The file that a request asks for, if it is inside of the folder.

@@ -170,8 +170,8 @@ impl Site {
         let worker = self.worker.clone();
         let mut files = self.with_versioned_paths(&version, &version);
         engine::set_apart(&mut files, &version);
-        // Leave the source and the room out of the service worker's list, since every visitor
-        // downloads what it lists and few need them.
+        // Leave the source and the room out of the service worker's list, since a device that
+        // keeps the whole course downloads what it lists, and few need them.
         let rarely_needed = [SOURCE, INVENTORY].map(|name| format!("{version}/{name}"));
         let is_uncached = |name: &String| {
             rarely_needed.contains(name)

@@ -9,6 +9,7 @@ use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
 use crate::browser::code;
+use crate::browser::support::course;
 use crate::browser::support::lesson::{self, SHARDING};
 use crate::browser::support::site::SiteCopy;
 
@@ -28,8 +29,8 @@ async fn await_promise(page: &Page, promise: &str) -> Result<serde_json::Value> 
     Ok(page.client.execute_async(&script, Vec::new()).await?)
 }
 
-/// Waits until the service worker has stored the site and answers the page's requests.
-async fn until_stored_offline(page: &Page) -> Result<()> {
+/// Waits until the service worker answers the page's requests.
+async fn until_controlled(page: &Page) -> Result<()> {
     let controlled = "new Promise((done) => {
         const worker = navigator.serviceWorker;
         if (worker.controller) done(true);
@@ -47,11 +48,72 @@ async fn versions(page: &Page) -> Result<Vec<String>> {
     )?)
 }
 
+async fn go_offline(page: &Page, site: &SiteCopy) -> Result<()> {
+    let offline = json!({
+        "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0,
+    });
+    page.devtools("Network.emulateNetworkConditions", offline)
+        .await?;
+    // The emulated network conditions do not apply to the service worker's own requests.
+    site.remove("")
+}
+
+/// Waits until the service worker has downloaded all that it wants to.
+pub async fn until_kept(page: &Page) -> Result<()> {
+    until_controlled(page).await?;
+    // The icon is among the files that every lesson needs. The count then stops when the last arrives.
+    let is_over = "(async () => {
+        const files = async () => (await (await caches.open((await caches.keys())[0])).keys());
+        for (let before = -1; ; await new Promise((done) => setTimeout(done, 1500))) {
+            const now = await files();
+            if (now.length === before && now.some(({ url }) => url.endsWith('/icon.svg'))) return true;
+            before = now.length;
+        }
+    })()";
+    ensure!(await_promise(page, is_over).await? == true);
+    Ok(())
+}
+
 #[tokio::test]
-async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
+async fn a_lesson_that_was_opened_can_be_finished_without_a_network() -> Result<()> {
+    let site = SiteCopy::new("offline-opened")?;
+    let at_lesson = Visit {
+        at_start: false,
+        ..offline_visit(&site)
+    };
+    visit("offline-opened", at_lesson, async |page| {
+        lesson::open(page, SHARDING).await?;
+        until_kept(page).await?;
+        go_offline(page, &site).await?;
+        page.client.refresh().await?;
+        lesson::until_shown(page).await?;
+        let steps = course::COURSE
+            .lesson("05-sharding")
+            .context("no lesson")?
+            .steps
+            .iter();
+        for step in steps {
+            lesson::follow(page, &format!("{SHARDING}?step={}", step.id)).await?;
+        }
+        page.assert_clean().await?;
+
+        page.open("#/09-bully").await?;
+        page.wait_for_text("#why", "did not load").await?;
+        page.console().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn after_one_button_the_whole_course_needs_no_network() -> Result<()> {
     let site = SiteCopy::new("offline")?;
     visit("offline", offline_visit(&site), async |page| {
-        until_stored_offline(page).await?;
+        page.click("#use-offline").await?;
+        page.wait_for_text("#offline-status", " MB").await?;
+        page.assert_accessible().await?;
+        page.click("#keep-whole").await?;
+        page.wait_for_text("#offline-status", "The whole course is on this device")
+            .await?;
         page.assert_clean().await?;
         let parts =
             "caches.keys().then(([name]) => caches.open(name)).then((cache) => cache.keys())
@@ -62,13 +124,7 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
             has("lesson_copy.bin") && !has("editor.bin"),
             "a learner needs to open edited lessons, but not their editor"
         );
-        let offline = json!({
-            "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0,
-        });
-        page.devtools("Network.emulateNetworkConditions", offline)
-            .await?;
-        // The emulated network conditions do not apply to the service worker's own requests.
-        site.remove("")?;
+        go_offline(page, &site).await?;
 
         page.open("").await?;
         page.wait_for("#app:not(:has(#starting)) h1").await?;
@@ -113,8 +169,9 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
 async fn a_new_version_waits_until_the_reader_accepts_it() -> Result<()> {
     let site = SiteCopy::new("new-version")?;
     visit("new-version", offline_visit(&site), async |page| {
-        until_stored_offline(page).await?;
+        until_controlled(page).await?;
         lesson::open_with_figures(page, SHARDING).await?;
+        until_kept(page).await?;
         for _ in 0..3 {
             page.click("#press-forward").await?;
         }

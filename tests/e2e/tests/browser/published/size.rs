@@ -1,12 +1,14 @@
 //! The download size of a first visit, against its budget.
 
+use std::collections::BTreeSet;
 use std::env;
 use std::path::PathBuf;
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::size::{ENGINE_BYTES_MAX, engine_gzip_bytes, gzip_bytes};
-use faultline_e2e::{Broker, Visit, visit};
+use faultline_e2e::{Broker, Site, Visit, visit};
 
+use super::offline::until_kept;
 use crate::browser::support::{course, lesson};
 
 /// The most bytes, after gzip, that may be downloaded before a lesson is live.
@@ -15,6 +17,8 @@ const BYTES_MAX: usize = 700_000;
 const BRIEF_BYTES_MAX: usize = 800_000;
 /// The same for a phone that joins a live room.
 const PHONE_BYTES_MAX: usize = 150_000;
+/// The most bytes that a lesson without code may download unasked, for its offline copy too.
+const UNASKED_BYTES_MAX: usize = 3_000_000;
 /// How many files a first visit may load.
 const REQUESTS_MAX: usize = 30;
 
@@ -73,6 +77,52 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
     ensure!(
         over_budget.is_empty(),
         "over {BYTES_MAX} bytes ({BRIEF_BYTES_MAX} for a brief) or {REQUESTS_MAX} requests: {over_budget:?}"
+    );
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_visit_without_code_is_within_its_budget_with_the_offline_copy() -> Result<()> {
+    let dist = dist()?;
+    // The service worker keeps the same for all the lessons of a system, so one of each will do.
+    let mut systems = BTreeSet::new();
+    let lessons = course::COURSE.lessons.iter().filter(|lesson| {
+        !lesson.has_protocol
+            && lesson.opening.code.is_empty()
+            && systems.insert(&lesson.opening.system)
+    });
+    let addresses: Vec<_> = lessons.map(|lesson| format!("#/{}", lesson.slug)).collect();
+    let mut over_budget = Vec::new();
+    for address in [String::new()].into_iter().chain(addresses) {
+        let keeping = Visit {
+            stores_offline_copy: true,
+            ..Visit::default()
+        };
+        visit("unasked", keeping, async |page| {
+            // The page's own list of requests lacks the service worker's, so the server counts.
+            let site = Site::new(&dist, "/")?;
+            let page = page.at(site.address());
+            page.open(&address).await?;
+            until_kept(&page).await?;
+            let files = site.sent();
+            let bytes = files
+                .iter()
+                .map(|file| gzip_bytes(file))
+                .sum::<Result<usize>>()?;
+            eprintln!(
+                "{address:<20} {bytes:>8} bytes in {} requests, with the offline copy",
+                files.len()
+            );
+            if bytes > UNASKED_BYTES_MAX {
+                over_budget.push(address.clone());
+            }
+            Ok(())
+        })
+        .await?;
+    }
+    ensure!(
+        over_budget.is_empty(),
+        "over {UNASKED_BYTES_MAX} bytes: {over_budget:?}"
     );
     Ok(())
 }

@@ -39,6 +39,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::DragEvent;
 use yew::prelude::*;
 
+use self::storage::Warning;
 use crate::content::{LessonEntry, LoadFailed, course, load_style};
 use crate::course_page::Section;
 use crate::lesson_page::{self, LessonPage, Prepared, tools};
@@ -168,6 +169,8 @@ pub enum Msg {
     LetterKeys,
     /// The storage has changed: by another tab, a restored backup or recovery.
     Storage,
+    /// A warning about the storage has become true or false.
+    StorageWarning(Warning),
     /// The device changed between light and dark.
     Device(bool),
     /// Printing has begun, or ended.
@@ -201,7 +204,7 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
         let handover = Rc::<Handover>::default();
-        storage::on_warning(link.callback(Msg::Notice));
+        storage::on_warning(link.callback(Msg::StorageWarning));
         let mut listeners = vec![
             lesson_page::lab::listen(),
             lesson_page::menu::close_on_outside_press(),
@@ -319,6 +322,13 @@ impl Component for App {
                     theme::apply(self.theme());
                 }
             }
+            Msg::StorageWarning(Warning::Show(text)) => {
+                self.notices.push(Notice::Text(text.to_owned()));
+            }
+            Msg::StorageWarning(Warning::Withdraw(text)) => {
+                self.notices
+                    .retain(|notice| !matches!(notice, Notice::Text(shown) if shown == text));
+            }
             Msg::Device(dark) => {
                 self.device_dark = dark;
                 theme::apply(self.theme());
@@ -412,6 +422,7 @@ impl Component for App {
 /// are ignored here: the page retries, and reports a second failure itself.
 pub async fn prepare() -> Props {
     let mut props = Props::default();
+    storage::adopt_earlier_work();
     // Yield first, because compiling the WebAssembly module has just blocked the main thread.
     dom::yield_to_browser().await;
     match Address::parse(&dom::fragment()) {

@@ -248,8 +248,7 @@ async fn restore_backup(site: &Site, file: &web_sys::File) -> Result<String, Str
         format!("Only part of the backup was restored, because {why}. Keep the file.")
     })?;
     let rest = if backup.has_storage() {
-        " Your programs and other saved work have been restored too. If an editor \
-                 shows another program, press \u{201c}Restore my code\u{201d} there."
+        " Your programs and other saved work have been restored too."
     } else {
         ""
     };

@@ -10,11 +10,10 @@ use faultline_storage::copies::Saved;
 
 use super::frame;
 use super::source::Source;
-use crate::app::storage::Local;
+use crate::app::storage::{Local, PerTab};
 use crate::app::{dom, outline};
 use crate::content::copy::{self, OpenCopy};
 use crate::content::{FullLesson, LessonRef, Loaded, OpenError, link};
-use crate::lesson_page::tab_storage;
 
 /// Storage key for the file of the copy that this tab was last asked to present.
 const PRESENTED: &str = "faultline.presented-copy";
@@ -71,12 +70,12 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> FullLesson {
         *entry = copy.outline(entry);
     }
     let mut files = vec![
-        ("goals.bin", postcard::to_allocvec(&copy.goals).ok()),
-        ("questions.bin", postcard::to_allocvec(&copy.questions).ok()),
+        ("goals.bin", postcard::to_vec(&copy.goals).ok()),
+        ("questions.bin", postcard::to_vec(&copy.questions).ok()),
         ("tests.json", serde_json::to_vec(&*copy.lesson.suites).ok()),
     ];
     if let Some(incident) = &copy.incident {
-        files.push(("incident.bin", postcard::to_allocvec(incident).ok()));
+        files.push(("incident.bin", postcard::to_vec(incident).ok()));
     }
     let named = |(kind, bytes): (&str, Option<Vec<u8>>)| Some((format!("{slug}.{kind}"), bytes?));
     copy::note(OpenCopy {
@@ -91,14 +90,12 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> FullLesson {
 /// Saves a copy in this tab's storage, so that its speaker notes survive even if another tab edits
 /// the copy during the presentation.
 pub(super) fn remember(edits: &Edits) {
-    if let Some(storage) = tab_storage() {
-        let _ = storage.set_item(PRESENTED, &edits.to_text());
-    }
+    PerTab.keep(PRESENTED, Some(&edits.to_text()));
 }
 
 /// Adds the speaker notes, which a link leaves out, if this is the author's browser.
 fn with_own_notes(linked: Edits) -> Edits {
-    let presented = tab_storage().and_then(|storage| storage.get_item(PRESENTED).ok()?);
+    let presented = PerTab.get(PRESENTED);
     let files = presented
         .into_iter()
         .chain(Saved::all(&Local).into_iter().map(|saved| saved.file));

@@ -5,10 +5,9 @@ use std::rc::Rc;
 use faultline_hashes::{Keys, Linked, Setup};
 use faultline_storage::history::{self, Kind};
 use faultline_systems::text::counted;
-use web_sys::Storage;
 
 use crate::app::dom;
-use crate::app::storage::Local;
+use crate::app::storage::{Local, PerTab};
 
 /// The name of the program's version history. A lesson's history is named by its slug, which never
 /// has a colon, so the names cannot clash.
@@ -37,7 +36,7 @@ pub struct Opening {
 /// The programs that the learner has run here, oldest first. The page numbers them by position, so
 /// the list is cached in the tab's storage to keep those numbers stable.
 pub fn versions() -> Vec<Rc<str>> {
-    if let Some(versions) = load(VERSIONS) {
+    if let Some(versions) = PerTab.get(VERSIONS) {
         return versions.split('\0').map(Rc::from).collect();
     }
     let ran = history::versions(&Local, HISTORY)
@@ -54,11 +53,13 @@ pub fn versions() -> Vec<Rc<str>> {
 pub fn opening() -> Opening {
     // An address without parameters restores this tab's last state.
     let fragment = dom::fragment();
-    let fragment = load(ADDRESS)
+    let fragment = PerTab
+        .get(ADDRESS)
         .filter(|_| !fragment.contains('?'))
         .unwrap_or(fragment);
-    let own_keys: Option<Rc<[String]>> =
-        load(KEYS).map(|keys| keys.split('\n').map(str::to_owned).collect());
+    let own_keys: Option<Rc<[String]>> = PerTab
+        .get(KEYS)
+        .map(|keys| keys.split('\n').map(str::to_owned).collect());
     let Linked {
         mut setup,
         keys_left_out,
@@ -72,13 +73,13 @@ pub fn opening() -> Opening {
         }
         None => return latest(own_keys, None),
     };
-    let is_resumed = load(ADDRESS) == Some(fragment);
+    let is_resumed = PerTab.get(ADDRESS) == Some(fragment);
     let mut notice = None;
     match (keys_left_out, &own_keys) {
         (Some(count), Some(keys)) if is_resumed && keys.len() == count as usize => {
             setup.keys = Keys::Own(Rc::clone(keys));
             // Release 0.6.0 kept the chosen key in the address, so fall back to that.
-            setup.key = load(CHOSEN_KEY).unwrap_or(setup.key);
+            setup.key = PerTab.get(CHOSEN_KEY).unwrap_or(setup.key);
         }
         (Some(count), _) => {
             notice = Some(format!(
@@ -90,7 +91,8 @@ pub fn opening() -> Opening {
         (None, _) => {}
     }
     Opening {
-        text: load(TEXT)
+        text: PerTab
+            .get(TEXT)
             .filter(|_| is_resumed)
             .unwrap_or_else(|| setup.code.to_string()),
         own_keys: match &setup.keys {
@@ -121,37 +123,20 @@ fn latest(own_keys: Option<Rc<[String]>>, notice: Option<String>) -> Opening {
 
 /// Saves the current address and the editor's text in this tab's storage.
 pub fn remember_text(text: &str) {
-    store(ADDRESS, &dom::fragment());
-    store(TEXT, text);
+    PerTab.keep(ADDRESS, Some(&dom::fragment()));
+    PerTab.keep(TEXT, Some(text));
 }
 
 /// Saves the key chosen under *One key* in this tab's storage, because an address that omits the
 /// learner's own keys omits this one too.
 pub fn remember_chosen_key(key: &str) {
-    store(CHOSEN_KEY, key);
+    PerTab.keep(CHOSEN_KEY, Some(key));
 }
 
 pub fn remember_versions(versions: &[Rc<str>]) {
-    store(VERSIONS, &versions.join("\0"));
+    PerTab.keep(VERSIONS, Some(&versions.join("\0")));
 }
 
 pub fn remember_keys(keys: &[String]) {
-    store(KEYS, &keys.join("\n"));
-}
-
-fn storage() -> Option<Storage> {
-    dom::window().session_storage().ok()?
-}
-
-fn load(key: &str) -> Option<String> {
-    storage()?.get_item(key).ok()?
-}
-
-/// Saves a value in this tab's storage. If that fails, removes the old value, which is now stale.
-fn store(key: &str, text: &str) {
-    if let Some(storage) = storage()
-        && storage.set_item(key, text).is_err()
-    {
-        let _ = storage.remove_item(key);
-    }
+    PerTab.keep(KEYS, Some(&keys.join("\n")));
 }

@@ -7,13 +7,13 @@ use faultline_page::{Control, Effect, Message, Region, Timer, address_of};
 use faultline_session::Session;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::Storage;
 use yew::Context;
 
 use super::playground::Playground;
 use super::tools::{CodeTools, Tools};
 use super::{LessonPage, Msg, OpenLesson, goal, menu, phone, studio};
 use crate::app::part::Lazy as _;
+use crate::app::storage::PerTab;
 use crate::app::{dom, journey};
 use crate::content::{fetch, link};
 use crate::workspace::popover::FIRST_ITEM;
@@ -131,7 +131,7 @@ impl LessonPage {
             }
             Effect::SavePinnedPanel(panel) => panel::pin(panel),
             Effect::SaveShowsTools(shows) => panel::save_shows_tools(shows),
-            Effect::SaveVote(vote) => save_vote(vote.as_deref()),
+            Effect::SaveVote(vote) => PerTab.keep(VOTE_KEY, vote.as_deref()),
 
             Effect::Record | Effect::PrepareRecorder => match self.code_tools {
                 Some(tools) => (tools.record)(&self.workspace(ctx, lesson), code_state),
@@ -252,21 +252,7 @@ pub fn link_to(session: &Session) -> String {
     dom::base_address() + &address.unwrap_or_default()
 }
 
-/// Session storage, which survives a reload but not closing the tab.
-pub fn tab_storage() -> Option<Storage> {
-    dom::window().session_storage().ok().flatten()
-}
-
 /// The vote that was shown last in this tab.
 pub fn saved_vote() -> Option<String> {
-    tab_storage()?.get_item(VOTE_KEY).ok().flatten()
-}
-
-fn save_vote(vote: Option<&str>) {
-    if let Some(storage) = tab_storage() {
-        let _ = match vote {
-            Some(vote) => storage.set_item(VOTE_KEY, vote),
-            None => storage.remove_item(VOTE_KEY),
-        };
-    }
+    PerTab.get(VOTE_KEY)
 }

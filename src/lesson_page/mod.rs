@@ -74,7 +74,6 @@ use crate::workspace::panel;
 use crate::workspace::player::Player;
 use address_bar::AddressBar;
 use effects::Timers;
-pub use effects::tab_storage;
 use paper::Paper;
 use rehearsal::Rehearsal;
 use speaker::SpeakerLink;

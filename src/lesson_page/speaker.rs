@@ -89,7 +89,7 @@ pub(super) fn send_cue(window: &Window, state: &LessonState, chart: &StagedChart
 
 /// Sends to another window, if that shows this site.
 fn send(to: &Window, message: &impl Serialize) {
-    let bytes = postcard::to_allocvec(message).unwrap_or_default();
+    let bytes = postcard::to_vec(message).unwrap_or_default();
     // "/" is the sender's own origin.
     let _ = to.post_message(&Uint8Array::from(&bytes[..]), "/");
 }

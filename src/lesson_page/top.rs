@@ -169,7 +169,17 @@ impl PageView<'_> {
             print("print", "Print a worksheet", Paper::Worksheet),
             print("print-key", "Print the answer key", Paper::Key),
         ];
-        let votes = has_votes.then(|| item("save-votes", "Download the votes", Press::SaveVotes));
+        let votes = has_votes.then(|| {
+            [
+                item("save-votes", "Download the votes", Press::SaveVotes),
+                item(
+                    "discard-votes",
+                    "Discard the votes\u{2026}",
+                    Press::DiscardVotes,
+                ),
+            ]
+        });
+        let votes = votes.into_iter().flatten();
         menu::more(
             self.site,
             [

@@ -15,6 +15,7 @@ mod history;
 mod kept;
 mod luck;
 mod measures;
+mod own;
 mod ranks;
 mod recording;
 pub mod seeds;
@@ -120,6 +121,10 @@ struct Code {
     unrun: Option<String>,
     /// The editor opened with unrun edits, and has not been used since.
     is_resumed: bool,
+    /// The step is new, and the editor has yet to look for the learner's program there.
+    has_arrived: bool,
+    /// The learner's latest program when the editor opened.
+    latest_at_opening: String,
     /// The text came in a link, and has not been touched.
     is_from_link: bool,
     shows_history: bool,
@@ -175,9 +180,8 @@ enum Msg {
     Load(usize),
     /// Show a program that the reader wrote before.
     Design(String),
-    /// A program from a backup was put in the editor automatically, so the learner may wrongly
-    /// assume that the stage runs it. If the stage is running a different program, the status bar
-    /// says so.
+    /// The learner's program was put in the editor automatically, so they may wrongly assume that
+    /// the stage runs it. If the stage is running a different program, the status bar says so.
     Resumed,
     /// Restore a version from the history.
     Restore(String),
@@ -249,7 +253,11 @@ impl Component for Code {
         let first = file.first_text(&running);
         let resumed = unrun::text(&file, step, &running).filter(|text| *text != first);
         let is_resumed = initial_text.is_none() && resumed.is_some() && file.accepts(&running);
+        let has_arrived = initial_text.is_none() && resumed.is_none();
         let text = initial_text.or(resumed).unwrap_or(first);
+        if own::exercises(ctx).was_attempted() {
+            code_state.unlock_solution(&lesson.0.slug);
+        }
         let last = code_state.last().for_text(&text);
         let has_failed = last.fault.is_some();
         if designs::any_saved(&workspace.player) {
@@ -269,6 +277,8 @@ impl Component for Code {
             draft: draft(&file, &text),
             unrun: None,
             is_resumed,
+            has_arrived,
+            latest_at_opening: file.latest_text(),
             is_from_link: text == running && !workspace.presenting && file.is_from_link(&running),
             file,
             reads_protocol: false,
@@ -314,6 +324,7 @@ impl Component for Code {
             self.close_debugger();
         }
         if has_moved {
+            self.has_arrived = true;
             self.tab = tabs::TASK;
             self.tab_before_error = None;
             self.wants_tests = false;
@@ -326,7 +337,7 @@ impl Component for Code {
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
         self.keep_unrun(ctx);
-        self.open_restored(ctx);
+        self.open_own_program(ctx);
         let layout = &ctx.props().layout;
         let mut takes_focus = false;
         let host = self.host.cast::<Element>();
@@ -436,6 +447,7 @@ impl Component for Code {
                 }
                 storage::report(self.draft.edit(&Local, dom::now_ms(), &text));
                 self.text = text;
+                self.keep_own_program(ctx);
                 let link = ctx.link().clone();
                 self.check_timer = Some(Timeout::new(TYPING_PAUSE_MS, move || {
                     link.send_message(Msg::TypingPaused)
@@ -484,6 +496,7 @@ impl Component for Code {
             Msg::Restore(code) => {
                 storage::report(self.draft.restore(&Local, &code));
                 self.show(code);
+                self.keep_own_program(ctx);
                 self.last =
                     kept::RunOutcome::with_message("Version restored. Press Run to try it.");
             }
@@ -524,6 +537,7 @@ impl Component for Code {
                 self.draft.replace(&self.text);
                 storage::report(self.draft.edit(&Local, dom::now_ms(), &text));
                 self.display(text);
+                self.keep_own_program(ctx);
                 self.last = kept::RunOutcome::with_message(
                     "File opened. Your earlier code is in the history.",
                 );
@@ -637,6 +651,7 @@ impl Code {
         let workspace = &ctx.props().workspace;
         let lesson = &ctx.props().lesson;
         storage::report(self.draft.run(&Local, dom::now_ms()));
+        self.keep_own_program(ctx);
         let (is_same, has_raised) = workspace.player.read(|session| {
             let is_same = session.code() == self.text && !session.needs_recording();
             (is_same, is_same && session.failed_at().is_some())
@@ -652,6 +667,7 @@ impl Code {
         }
         if !self.file.is_protocol {
             self.code_state.note_attempt(&lesson.0.slug, &self.text);
+            storage::report(own::exercises(ctx).note_attempt());
         }
         self.awaits_run = true;
         if with_tests {
@@ -680,20 +696,6 @@ impl Code {
         self.reads_protocol = false;
         self.shows_history = false;
         self.display(text);
-    }
-
-    /// If a backup has just restored this exercise's program, and the editor holds only a text that
-    /// the lesson supplied, shows the restored program instead.
-    fn open_restored(&self, ctx: &Context<Self>) {
-        if self.exercise(ctx).is_some()
-            && !ctx.props().workspace.presenting
-            && self.code_state.take_restored(&self.file.key())
-            && self.file.is_given(&self.text)
-            && let Some(latest) = Some(self.file.latest_text()).filter(|latest| !latest.is_empty())
-        {
-            ctx.link()
-                .send_message_batch(vec![Msg::Design(latest), Msg::Resumed]);
-        }
     }
 
     fn keep_unrun(&mut self, ctx: &Context<Self>) {

@@ -49,7 +49,7 @@ impl Bridge {
 
     /// Runs the module from the start, in place of any rerun that is under way.
     pub async fn rerun(&self, run: &Run) -> Result<Replay, String> {
-        let run = postcard::to_allocvec(run).map_err(|_| "The run could not be sent.")?;
+        let run = postcard::to_vec(run).map_err(|_| "The run could not be sent.")?;
         let tape = JsFuture::from(self.start_rerun(&Uint8Array::from(&run[..]))).await;
         Replay::read(&tape.map_err(|why| why.as_string().unwrap_or_default())?).await
     }

@@ -18,11 +18,11 @@ use yew::prelude::*;
 use super::{FILE, TOPICS, screen};
 use crate::app::el::el;
 use crate::app::header::header;
-use crate::app::storage::{self, Local};
+use crate::app::storage::{self, Local, PerTab};
 use crate::app::{Site, dom, journey, opening};
 use crate::content::{self, LessonEntry, LessonRef, LoadFailed};
 use crate::lesson_page::view::LoadedActivity;
-use crate::lesson_page::{Guest, LessonPage, tab_storage};
+use crate::lesson_page::{Guest, LessonPage};
 use crate::workspace::share::to_clipboard;
 
 const TITLE: &str = "Practice";
@@ -322,14 +322,12 @@ impl Host for Browser {
     }
 
     fn keep_answer(&self, value: &str) {
-        if let Some(storage) = tab_storage() {
-            // If saving fails, the only effect is that Back shows the question unanswered.
-            let _ = storage.set_item(ANSWER_KEY, &format!("{} {value}", self.address));
-        }
+        // If saving fails, the only effect is that Back shows the question unanswered.
+        PerTab.keep(ANSWER_KEY, Some(&format!("{} {value}", self.address)));
     }
 
     fn kept_answer(&self) -> Option<String> {
-        let saved = tab_storage()?.get_item(ANSWER_KEY).ok()??;
+        let saved = PerTab.get(ANSWER_KEY)?;
         let (address, value) = saved.split_once(' ')?;
         (address == self.address).then(|| value.to_owned())
     }

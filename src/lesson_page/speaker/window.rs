@@ -18,8 +18,8 @@ use crate::app::dialog::Dialog;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::prose::trusted_html;
+use crate::app::storage::PerTab;
 use crate::content::load_style;
-use crate::lesson_page::effects::tab_storage;
 use crate::lesson_page::{text, vote};
 use crate::workspace::clock;
 use crate::workspace::keys::{self, Mode, Press};
@@ -90,7 +90,7 @@ impl Component for Speaker {
             has_remote: true,
             has_steps: true,
         };
-        let saved = tab_storage().and_then(|storage| storage.get_item(STOPWATCH_KEY).ok()?);
+        let saved = PerTab.get(STOPWATCH_KEY);
         link.send_message(Msg::Heartbeat);
         Self {
             cue: None,
@@ -206,9 +206,7 @@ impl Speaker {
     }
 
     fn save_stopwatch(&self) {
-        if let Some(storage) = tab_storage() {
-            let _ = storage.set_item(STOPWATCH_KEY, &self.stopwatch.saved());
-        }
+        PerTab.keep(STOPWATCH_KEY, Some(&self.stopwatch.saved()));
     }
 
     fn head(&self, ctx: &Context<Self>, cue: &Cue) -> El {

@@ -1,4 +1,4 @@
-//! Connecting a lecture's votes to the tab's storage, and to the live room through
+//! Connecting a lecture's votes to the browser's storage, and to the live room through
 //! `static/live/bridge.js`.
 
 use std::pin::Pin;
@@ -6,7 +6,8 @@ use std::rc::Rc;
 
 use faultline_page::Message;
 use faultline_page::intent::Intent;
-use faultline_page::vote::{Browser, Lecture, Voting};
+use faultline_page::vote::{Browser, Lecture, Voting, has_kept_votes};
+use faultline_storage::{Full, Store};
 use gloo_events::EventListener;
 use js_sys::{Array, Date, Promise, Reflect};
 use wasm_bindgen::prelude::*;
@@ -15,9 +16,9 @@ use web_sys::Element;
 use yew::Callback;
 
 use super::{Draw, draw};
+use crate::app::storage::{self, Local, PerTab};
 use crate::app::{deferred, dom};
 use crate::content::{LoadFailed, address, load_style};
-use crate::lesson_page::effects::tab_storage;
 use crate::workspace::download::File;
 use crate::workspace::keys::Press;
 
@@ -60,13 +61,13 @@ async fn is_hosted() -> Result<bool, JsValue> {
     Ok(names.any(|name| name == HOST_KEY))
 }
 
-fn stored(key: &str) -> Option<String> {
-    tab_storage()?.get_item(key).ok()?
-}
-
-/// Whether this tab has taken votes, or has a room open.
+/// Whether this device has votes to download, or this tab has a lecture or a room under way.
 pub fn has_lecture() -> bool {
-    stored(RECORD_KEY).or_else(|| stored(HOST_KEY)).is_some()
+    PerTab
+        .get(RECORD_KEY)
+        .or_else(|| PerTab.get(HOST_KEY))
+        .is_some()
+        || has_kept_votes(&Local)
 }
 
 pub fn load(notify: Callback<Message>) -> Loading {
@@ -74,10 +75,10 @@ pub fn load(notify: Callback<Message>) -> Loading {
         load_style(STYLE).await.ok()?;
         let is_hosted = is_hosted().await.unwrap_or_default();
         let tab = Rc::new(Tab::new(notify));
-        let mut lecture = Lecture::new(tab.clone(), stored(RECORD_KEY).as_deref());
+        let mut lecture = Lecture::new(tab.clone(), PerTab.get(RECORD_KEY).as_deref());
         match status() {
             Some(status) => lecture.hear(&status),
-            None if stored(HOST_KEY).is_some() => _ = bridge(&tab.notify),
+            None if PerTab.get(HOST_KEY).is_some() => _ = bridge(&tab.notify),
             None if is_hosted => {
                 lecture.hear(r#"{"room":null,"elsewhere":true}"#);
                 bridge(&tab.notify);
@@ -156,9 +157,25 @@ fn bridge(notify: &Callback<Message>) -> Option<Element> {
 
 impl Browser for Tab {
     fn save(&self, record: &str) {
-        if let Some(storage) = tab_storage() {
-            let _ = storage.set_item(RECORD_KEY, record);
-        }
+        PerTab.keep(RECORD_KEY, Some(record));
+    }
+
+    fn device(&self) -> &dyn Store {
+        &Local
+    }
+
+    fn report_kept(&self, saved: Result<(), Full>) {
+        storage::report(saved);
+    }
+
+    fn confirm(&self, question: &str) -> bool {
+        dom::window()
+            .confirm_with_message(question)
+            .unwrap_or_default()
+    }
+
+    fn time_ms(&self) -> u64 {
+        dom::now_ms()
     }
 
     fn tell_room(&self, request: &str) {

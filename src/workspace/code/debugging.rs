@@ -103,7 +103,7 @@ impl Code {
         match &run {
             Some(_) if run == self.debugger.last_sent => {}
             Some((pane, request)) => {
-                let bytes = postcard::to_allocvec(request).unwrap_or_default();
+                let bytes = postcard::to_vec(request).unwrap_or_default();
                 link.set_run(&bytes, *pane, &request.code, is_staged);
             }
             None => link.clear_run(is_pending),

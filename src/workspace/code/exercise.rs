@@ -9,8 +9,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::fields::{field, text};
-use super::{Code, Msg, case, editor, tabs};
-use crate::app::dom;
+use super::{Code, Msg, case, editor, own, tabs};
+use crate::app::{dom, storage};
 use crate::content;
 use crate::workspace::intent::{Intent, Tested};
 
@@ -40,6 +40,9 @@ impl Code {
         if has_passed {
             self.tab = tabs::TESTS;
             self.tab_before_error = None;
+            if let Some(step) = self.exercise(ctx) {
+                storage::report(own::exercises(ctx).note_passed(step, &self.text));
+            }
         }
         let tested = Tested {
             step: self.step,
@@ -66,6 +69,7 @@ impl Code {
             // the test.
             code_state.note_running(&run.code);
             let case = TestCase {
+                has_passed_all: false,
                 scenario: text(&test, "scenario"),
                 title: text(&test, "title"),
                 result: Some(case::result(run.code.clone(), &failure)),

@@ -1,5 +1,6 @@
 //! The version history of a lesson's program: a list, a preview and a button to restore.
 
+use faultline_storage::exercises::Exercises;
 use faultline_storage::history::{Kind, Version, versions};
 use faultline_systems::text::counted;
 use js_sys::Date;
@@ -52,6 +53,10 @@ impl Component for History {
             let text = "Nothing here yet. Your program is saved in this browser as you type.";
             return el("p").text(text).into();
         };
+        let exercises = Exercises {
+            store: &Local,
+            slug: &ctx.props().name,
+        };
         let row = |(index, version): (usize, &Version)| {
             let radio = el("input")
                 .set("type", "radio")
@@ -61,7 +66,7 @@ impl Component for History {
             el("label")
                 .child(radio)
                 .child(el("span").text(saved_at(version)))
-                .child(el("small").text(summary(version)))
+                .child(el("small").text(summary(version, &exercises)))
         };
         let list = el("div")
             .class("versions")
@@ -107,8 +112,9 @@ fn saved_at(version: &Version) -> String {
     }
 }
 
-fn summary(version: &Version) -> String {
+fn summary(version: &Version, exercises: &Exercises) -> String {
     let kind = match version.kind {
+        _ if exercises.has_passed(None, &version.code) => "Passed the tests",
         Kind::Draft => "Draft",
         Kind::Ran => "You ran this",
         Kind::Autosave => "Autosave",

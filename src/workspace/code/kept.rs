@@ -142,11 +142,16 @@ impl CodeState {
         debug.emit(evidence);
     }
 
-    /// Records that the reader has run a program of their own in a lesson.
-    pub fn note_attempt(&self, slug: &str, text: &str) {
+    /// Records that the reader has run a program in a lesson, on this visit or an earlier one.
+    pub fn unlock_solution(&self, slug: &str) {
         if !self.has_attempted(slug) {
             self.attempted_lessons.borrow_mut().push(slug.to_owned());
         }
+    }
+
+    /// Records that the reader has just run a program of their own in a lesson.
+    pub fn note_attempt(&self, slug: &str, text: &str) {
+        self.unlock_solution(slug);
         self.stand_in.take();
         self.attempted_code.replace(text.to_owned());
     }

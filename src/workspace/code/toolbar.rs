@@ -238,6 +238,9 @@ impl Code {
                         .on_click(ctx.link().callback(move |_| Msg::GoTo(at, column))),
                 )
             }
+            _ if self.is_resumed && self.has_passed(ctx) => {
+                line.text("Your program passed the tests. Run it to see it on the stage.")
+            }
             _ if self.is_resumed => line.text("Your latest edits are not on the stage yet."),
             _ if is_edited => line.text("You have edited that line since the run. Run again."),
             _ => {

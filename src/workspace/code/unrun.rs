@@ -4,14 +4,9 @@
 //! step is unaffected.
 
 use faultline_page::program::unrun::text_in;
-use web_sys::Storage;
 
 use super::file::File;
-use crate::app::dom;
-
-fn storage() -> Option<Storage> {
-    dom::window().session_storage().ok()?
-}
+use crate::app::storage::PerTab;
 
 fn key(file: &File) -> String {
     format!("faultline.unrun.{}", file.key())
@@ -19,15 +14,11 @@ fn key(file: &File) -> String {
 
 /// Replaces the file's note. If that fails, the version history still has the text.
 pub fn keep(file: &File, note: Option<&str>) {
-    if let Some(storage) = storage()
-        && note.is_none_or(|note| storage.set_item(&key(file), note).is_err())
-    {
-        let _ = storage.remove_item(&key(file));
-    }
+    PerTab.keep(&key(file), note);
 }
 
 /// The text that this tab's editor held at a step, while that program was on the stage.
 pub fn text(file: &File, step: usize, running: &str) -> Option<String> {
-    let note = storage()?.get_item(&key(file)).ok()??;
+    let note = PerTab.get(&key(file))?;
     text_in(&note, step, running).map(str::to_owned)
 }

@@ -193,7 +193,7 @@ impl WorkerConnection {
     pub fn send_as(&mut self, field: &str, request: &impl Serialize) -> u32 {
         self.last_id += 1;
         let message = Object::new();
-        let bytes = postcard::to_allocvec(request).unwrap_or_default();
+        let bytes = postcard::to_vec(request).unwrap_or_default();
         let bytes = Uint8Array::from(&bytes[..]);
         let _ = Reflect::set(&message, &"id".into(), &self.last_id.into());
         let _ = Reflect::set(&message, &field.into(), &bytes);

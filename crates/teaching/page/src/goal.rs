@@ -54,6 +54,12 @@ pub trait Records {
     fn save_puzzle(&self, session: &Session);
 }
 
+/// Whether a result belongs in the learner's progress. A presenter shows and skips goals for the
+/// class, but a student who only wants a larger stage must keep a win.
+pub(crate) fn is_progress(page: &LessonState, result: &GoalResult) -> bool {
+    !page.is_presenting() || matches!(result, GoalResult::Solved { .. })
+}
+
 /// The activity that plays a lesson's goals, one at a time.
 pub struct LessonGoals {
     goals: Vec<Rc<Goal>>,

@@ -66,8 +66,8 @@ pub struct IncidentConsole {
     /// The latest finished response on this visit, and the learner's best on this device.
     latest: Option<(Responder, Report)>,
     best: Option<Report>,
-    /// Whether the latest response is still on the stage. If so, leaving presenter mode must not
-    /// save it as the learner's own.
+    /// Whether the latest response is still on the stage. If so, it keeps its responder when
+    /// presenter mode begins or ends.
     shows_latest: bool,
     step: usize,
     evidence: EvidenceView,
@@ -258,7 +258,7 @@ impl IncidentConsole {
             return;
         }
         let is_best = self.best.as_ref().is_none_or(|best| report.beats(best));
-        if responder == Responder::Learner && is_best {
+        if responder != Responder::Link && is_best {
             let records = self.goals.records();
             let slug = &page.lesson().slug;
             records.report(incidents::keep(records.store(), slug, &report));

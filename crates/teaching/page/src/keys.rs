@@ -61,6 +61,8 @@ pub enum Press {
     Reveal,
     /// Download the lecture's votes.
     SaveVotes,
+    /// Delete the votes that the device has kept.
+    DiscardVotes,
     /// Open a live room, or manage the one that is open.
     LiveRoom,
     /// Fill the screen with the live room's join code.

@@ -72,8 +72,8 @@ struct Answer {
 /// The effect of an answer on the learner's progress.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum Credit {
-    /// It was given for a class.
-    Presented,
+    /// It was given during a class's vote.
+    Voted,
     /// The presenter revealed the answer.
     Revealed,
     /// It was given before the page was left or reloaded.
@@ -179,9 +179,9 @@ impl Practice {
             Ok(is_right) => is_right,
             Err(why) => return page.status.refuse(format!("That is not possible: {why}.")),
         };
-        let credit = if page.is_presenting() || page.vote.is_shown {
+        let credit = if page.vote.is_shown {
             self.note_seen();
-            Credit::Presented
+            Credit::Voted
         } else {
             self.host.keep_answer(&value);
             self.record(is_right)
@@ -226,7 +226,7 @@ impl Practice {
         })
     }
 
-    /// Marks the problem as seen without changing the streak, for presenter mode.
+    /// Marks the problem as seen without changing the streak, for an answer that is not the learner's.
     fn note_seen(&self) {
         let (store, id) = (self.host.store(), &self.problem.id);
         let mut record = Record::read(store, &id.lesson, &id.kind);
@@ -356,9 +356,9 @@ impl Practice {
 /// Whether a press only moves the cursor, or concerns the screen or a vote.
 fn leaves_run_alone(press: Press) -> bool {
     use Press::{
-        Back, Blank, Close, End, Faster, Forward, Hand, Hands, Help, JoinCode, LiveRoom,
-        OwnQuestion, Play, Present, Resume, SaveVotes, SecondVote, SlowMotion, Slower, Speaker,
-        Start, Theme, Vote, Words,
+        Back, Blank, Close, DiscardVotes, End, Faster, Forward, Hand, Hands, Help, JoinCode,
+        LiveRoom, OwnQuestion, Play, Present, Resume, SaveVotes, SecondVote, SlowMotion, Slower,
+        Speaker, Start, Theme, Vote, Words,
     };
     matches!(
         press,
@@ -368,8 +368,8 @@ fn leaves_run_alone(press: Press) -> bool {
         Blank | Close | Help | Present | Resume | Speaker | Theme | Words
     ) || matches!(
         press,
-        Hand(..) | Hands(..) | JoinCode | LiveRoom | OwnQuestion | SaveVotes | SecondVote | Vote
-    )
+        Hand(..) | Hands(..) | JoinCode | LiveRoom | OwnQuestion | SecondVote | Vote
+    ) || matches!(press, DiscardVotes | SaveVotes)
 }
 
 impl Activity for Practice {

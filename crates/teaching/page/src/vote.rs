@@ -4,6 +4,7 @@
 //!
 //! The page reaches a [`Lecture`] only through [`Voting`], so the published site loads it on demand.
 
+mod archive;
 mod cue;
 mod input;
 mod lecture;
@@ -18,6 +19,7 @@ mod tally;
 use crate::keys::Press;
 use crate::state::Placement;
 use crate::{Effect, LessonState, Message};
+pub use archive::has_kept_votes;
 pub use cue::{Split, VoteCue};
 pub use lecture::{Browser, Lecture};
 pub use own::OwnQuestion;

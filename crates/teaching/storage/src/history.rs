@@ -90,6 +90,10 @@ pub(crate) fn key(slug: &str, id: &str) -> String {
     format!("{KEY_PREFIX}{slug}.{id}")
 }
 
+pub(crate) fn is_version(key: &str) -> bool {
+    key.starts_with(KEY_PREFIX)
+}
+
 pub(crate) fn latest_key(slug: &str) -> String {
     format!("faultline.code.{slug}")
 }

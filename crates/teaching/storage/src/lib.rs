@@ -5,9 +5,11 @@
 //! - [`shown`]: which attempts at a goal may have come from its solution.
 //! - [`incidents`]: the best response to each incident.
 //! - [`history`]: the versions of each lesson's program, which a [`draft::Draft`] records.
+//! - [`exercises`]: the program at each exercise, and the versions that passed.
 //! - [`measured`]: which stored results are known to be up to date.
 //! - [`backup`]: everything in one file.
 //! - [`recovery`]: values that could not be read.
+//! - [`site`]: keeping apart the work on several sites of one host.
 //!
 //! `docs/formats.md` describes the keys and their formats.
 
@@ -22,6 +24,7 @@ pub mod briefs;
 #[doc(hidden)]
 pub mod copies;
 pub mod draft;
+pub mod exercises;
 pub mod history;
 pub mod incidents;
 pub mod measured;
@@ -37,10 +40,11 @@ pub mod results;
 pub mod revealed;
 pub mod review;
 pub mod shown;
+pub mod site;
 #[doc(hidden)]
 pub mod studio;
 
-/// The prefix of all our keys. Other sites on the same origin share the storage.
+/// The prefix of the keys that a backup holds.
 pub const PREFIX: &str = "faultline.";
 
 /// Texts by key, shared between tabs: the browser's `localStorage`.

@@ -39,12 +39,12 @@ export class PaneDivider extends HTMLElement {
     });
     this.report();
     this.onfocus = () => this.report();
-    this.onpointerdown = (event) => this.setPointerCapture(event.pointerId);
-    this.onpointermove = (event) => {
+    this.onpointerdown = (/** @type {PointerEvent} */ event) => this.setPointerCapture(event.pointerId);
+    this.onpointermove = (/** @type {PointerEvent} */ event) => {
       if (this.hasPointerCapture(event.pointerId)) this.moveTo(this.percentAt(event.clientX));
     };
     this.ondblclick = () => this.moveTo(NaN);
-    this.onkeydown = (event) => {
+    this.onkeydown = (/** @type {KeyboardEvent} */ event) => {
       const now = this.position();
       const wanted = { ArrowLeft: now - STEP, ArrowRight: now + STEP, Home: LEAST, End: MOST, Enter: NaN }[event.key];
       if (wanted === undefined) return;

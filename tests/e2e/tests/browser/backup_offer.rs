@@ -12,7 +12,7 @@ use super::support::keyboard::press;
 use super::support::layout::assert_layout;
 use super::support::{lesson, saved};
 
-const CODE_KEY: &str = "faultline.code.31-echo";
+const CODE_KEY: &str = "/faultline.code.31-echo";
 const EXERCISE: &str = "#/31-echo?step=empty";
 const SAFARI: &str = "AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15";
 const IOS_CHROME: &str = "AppleWebKit/605.1.15 (KHTML, like Gecko) CriOS/130.0 Safari/604.1";
@@ -131,10 +131,10 @@ async fn save_above_the_editor(page: &Page) -> Result<String> {
     page.before_load(&format!("localStorage[{CODE_KEY:?}] = 'mine = 1';"))
         .await?;
     lesson::open(page, EXERCISE).await?;
-    page.wait_for("#code-own").await?;
+    page.wait_for("#code-staged").await?;
     page.until(OFFER_STAYS).await?;
 
-    until_editor_has(page, "class Echo").await?;
+    until_editor_has(page, "mine = 1").await?;
     page.run("document.querySelector('.code-body').scrollIntoView();")
         .await?;
     let (_, backup) = saved::download_by_clicking(page, "#backup-now").await?;

@@ -150,13 +150,29 @@ async fn storage_that_is_forbidden_is_survived() -> Result<()> {
 }
 
 #[tokio::test]
+async fn the_warning_of_full_storage_goes_once_there_is_room() -> Result<()> {
+    const FILL: &str = "const { setItem } = Storage.prototype;
+        Storage.prototype.setItem = function (key, text) {
+            if (!window.hasRoom) throw new DOMException('full', 'QuotaExceededError');
+            setItem.call(this, key, text);
+        };";
+    visit("storage-freed", Visit::default(), async |page| {
+        assert_works_with_notice(page, FILL, "cannot be saved").await?;
+        page.run("window.hasRoom = true;").await?;
+        lesson::complete_step(page).await?;
+        page.wait_for("body:not(:has(.notice))").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
 async fn storage_that_is_full_or_corrupt_is_survived() -> Result<()> {
     const FILL: &str = "Storage.prototype.setItem = () => {
         throw new DOMException('full', 'QuotaExceededError');
     };";
     for (break_storage, expected_text, keeps_progress) in [
         (
-            r#"localStorage['faultline.progress'] = '{"05-sharding": [null]}';"#,
+            r#"localStorage['/faultline.progress'] = '{"05-sharding": [null]}';"#,
             "could not be read",
             true,
         ),

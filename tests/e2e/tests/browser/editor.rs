@@ -69,7 +69,7 @@ async fn edit(page: &Page) -> Result<(String, String)> {
     let link = page
         .run("return new URL(document.getElementById('link').value).hash;")
         .await?;
-    let has_progress = "return localStorage.getItem('faultline.progress')?.includes('added');";
+    let has_progress = "return localStorage.getItem('/faultline.progress')?.includes('added');";
     ensure!(page.run(has_progress).await? != true);
     Ok((link.as_str().context("no link")?.to_owned(), file))
 }

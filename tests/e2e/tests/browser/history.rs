@@ -2,6 +2,7 @@
 
 use anyhow::Result;
 use faultline_e2e::{Visit, visit};
+use serde_json::json;
 
 use super::code::{HASH, until_editor_has, write};
 use super::support::keyboard::press;
@@ -47,6 +48,32 @@ async fn no_answer_keystroke_or_second_tab_destroys_a_program() -> Result<()> {
         let (_, backup) = saved::download_by_clicking(page, "#save-progress").await?;
         let backup: serde_json::Value = serde_json::from_str(&backup)?;
         assert_eq!(backup["storage"]["faultline.code.13-hash"], mine);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_site_adopts_earlier_work_and_keeps_its_own_apart_from_its_neighbours() -> Result<()> {
+    const STORED: &str = "if (location.host && !localStorage.length) Object.assign(localStorage, {
+        'faultline.code.31-echo': '# earlier', '/cs101/faultline.code.31-echo': '# neighbour',
+    });";
+    let in_folder = Visit {
+        base: "/cs425/",
+        has_tools: false,
+        ..Visit::default()
+    };
+    visit("two-sites", in_folder, async |page| {
+        page.before_load(STORED).await?;
+        lesson::open(page, "#/31-echo?step=empty").await?;
+        until_editor_has(page, "# earlier").await?;
+        write(page, "mine = 425").await?;
+        let programs = "return ['', '/cs101/', '/cs425/']
+            .map((site) => localStorage[`${site}faultline.code.31-echo`]);";
+        assert_eq!(
+            page.run(programs).await?,
+            json!(["# earlier", "# neighbour", "mine = 425"])
+        );
         Ok(())
     })
     .await

@@ -16,7 +16,7 @@ use super::support::stage::{drag, middle};
 use super::support::{clock, route};
 
 const LAST_STEP_OF_BULLY: &str = "#/09-bully?step=patience";
-const RESULTS: &str = "localStorage['faultline.results.v1.09-bully']";
+const RESULTS: &str = "localStorage['/faultline.results.v1.09-bully']";
 
 #[tokio::test]
 async fn a_newcomer_looks_around_and_then_follows_a_path() -> Result<()> {

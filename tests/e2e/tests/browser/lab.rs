@@ -73,7 +73,7 @@ async fn replay_and_project(page: &Page) -> Result<()> {
     page.until(&in_replay("#verdict")).await?;
     page.run("frames[0].document.getElementById('goal-skip').click();")
         .await?;
-    page.until("frames[0].localStorage.getItem('faultline.results.v1.06-quorums')")
+    page.until("frames[0].localStorage.getItem('/faultline.results.v1.06-quorums')")
         .await?;
     ensure!(
         page.run(SAVED_WORK).await? == saved,

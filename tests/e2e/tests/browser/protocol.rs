@@ -50,8 +50,8 @@ async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
         lesson::expect_metrics(page, "run", &[("values_chosen", "2")]).await?;
 
         let read_storage =
-            "return [localStorage['faultline.code.protocol:paxos'].includes('promise check'),
-            Object.keys(localStorage).filter((key) => key.startsWith('faultline.code.')).length];";
+            "return [localStorage['/faultline.code.protocol:paxos'].includes('promise check'),
+            Object.keys(localStorage).filter((key) => key.startsWith('/faultline.code.')).length];";
         assert_eq!(page.run(read_storage).await?, serde_json::json!([false, 1]));
         Ok(())
     })
@@ -93,7 +93,7 @@ async fn a_resumed_recording_equals_a_fresh_one() -> Result<()> {
         let mut request = session.wanted_recording().context("a recording")?;
         request.until = seconds * 1_000_000_000;
         request.panes[0].commands = vec![(30_000_000_000, "loss 30".to_owned()); commands];
-        requests.push(postcard::to_allocvec(&EngineRequest::Record(request))?);
+        requests.push(postcard::to_vec(&EngineRequest::Record(request))?);
     }
     visit("resuming", Visit::default(), async |page| {
         page.before_load(NOTE_WORKER).await?;

@@ -270,7 +270,7 @@ async fn forget_progress(page: &Page) -> Result<()> {
     }
     page.wait_for_text("#kept", "Progress reset.").await?;
     let stored = page
-        .run("return localStorage.getItem('faultline.progress');")
+        .run("return localStorage.getItem('/faultline.progress');")
         .await?;
     ensure!(stored == "", "{stored} is still there");
     Ok(())

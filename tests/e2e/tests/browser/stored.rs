@@ -147,6 +147,11 @@ async fn stored_work_is_there_and_its_results_are_flagged_until_they_run_again()
     .await
 }
 
+/// Everything that a site in the root folder has stored, under the keys that a backup uses.
+const SITES_WORK: &str = "return Object.fromEntries(Object.entries(localStorage)
+    .map(([key, text]) => [key.replace('/', ''), text])
+    .filter(([key]) => key.startsWith('faultline.')));";
+
 /// Restores a backup, after which `steps` steps must be done.
 async fn restore(page: &Page, file: &str, steps: usize) -> Result<()> {
     choose(page, "#open-progress", &pinned(file)).await?;
@@ -160,7 +165,7 @@ async fn each_releases_backup_adds_its_work() -> Result<()> {
         page.click("#your-progress").await?;
         restore(page, "84052046/backup.json", 16).await?;
         assert_eq!(
-            page.run("return { ...localStorage };").await?,
+            page.run(SITES_WORK).await?,
             read("84052046/storage.json")?.parse::<Value>()?
         );
         page.wait_for("html[data-theme='dark']").await?;

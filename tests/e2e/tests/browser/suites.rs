@@ -182,7 +182,17 @@ async fn a_pass_solves_the_exercise_and_the_learner_goes_on(page: &Page) -> Resu
     ensure!(step(page).await?.0 == at.0 + 1);
     ensure!(editor_text(page).await?.ends_with("# mine"));
     page.open("").await?;
-    until_tile_says(page, ", solved").await
+    until_tile_says(page, ", solved").await?;
+
+    // The learner comes back another day.
+    page.run("sessionStorage.clear();").await?;
+    page.open(&format!("#/{ECHO}?step={}", exercise.id)).await?;
+    until_editor_has(page, "# mine").await?;
+    page.wait_for_text("#code-said", "passed the tests").await?;
+    page.click("#code-history").await?;
+    page.wait_for_text(".versions label", "Passed the tests")
+        .await
+        .map(drop)
 }
 
 #[tokio::test]
@@ -280,6 +290,7 @@ async fn a_graders_link_keeps_its_programs_error_in_view(page: &Page) -> Result<
 /// The page has been reloaded since the solution was viewed, so that fact must come from the
 /// storage.
 async fn another_lessons_solution_needs_its_own_attempt(page: &Page) -> Result<()> {
+    page.wait_for("#code-solution:enabled").await?;
     route::to_lesson(page, "#/32-unique-ids?step=forgot").await?;
     page.wait_for("#code-solution:disabled").await.map(drop)
 }

@@ -321,7 +321,7 @@ impl ActiveBrief {
         self.was_link_copied = None;
         self.is_untouched = false;
         self.wants_to_follow = false;
-        if author == Author::Learner && self.work.save_design(page, self.studio.design()) {
+        if author == Author::Learner && self.work.save_design(self.studio.design()) {
             self.studio.add_remark(
                 "You had another design in progress for this brief, perhaps in another tab. \
                  It is now in the free studio, under Designs.",

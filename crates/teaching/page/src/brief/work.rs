@@ -1,5 +1,6 @@
 //! Loads and saves the learner's work on a brief: the design in progress, and the designs that have
-//! won. Nothing is saved in presenter mode, where the work is the class's.
+//! won. In presenter mode a brief opens on its starter, so that a class does not see the presenter's
+//! design. The first edit then moves that design to the studio's list.
 
 use std::rc::Rc;
 
@@ -11,7 +12,7 @@ use faultline_storage::results::GoalResult;
 use faultline_storage::shown::Shown;
 
 use crate::LessonState;
-use crate::goal::{Author, Records};
+use crate::goal::{Author, Records, is_progress};
 use crate::studio::library::Storage;
 
 pub(super) struct Work {
@@ -96,13 +97,8 @@ impl Work {
 
     /// Saves the design. Returns whether that moved a different design in progress to the studio's
     /// list.
-    pub fn save_design(&mut self, page: &LessonState, design: &Design) -> bool {
+    pub fn save_design(&mut self, design: &Design) -> bool {
         let before = std::mem::replace(&mut self.draft_design, design.clone());
-        // A design made with a class must not overwrite the presenter's own stored design.
-        if page.is_presenting() {
-            self.saved = design.clone();
-            return false;
-        }
         if before == *design && self.saved == *design {
             return false;
         }
@@ -117,14 +113,12 @@ impl Work {
     }
 
     pub fn save_win(&mut self, page: &LessonState, design: &Design, score: Score) {
-        if !page.is_presenting() {
-            self.records.report(self.stored().add_win(Win {
-                design: design.to_toml(),
-                cost_usd: score.cost,
-                latency_ms: score.latency_ms,
-                availability_percent: score.availability,
-            }));
-        }
+        self.records.report(self.stored().add_win(Win {
+            design: design.to_toml(),
+            cost_usd: score.cost,
+            latency_ms: score.latency_ms,
+            availability_percent: score.availability,
+        }));
         match self.wins.iter_mut().find(|(known, _)| known == design) {
             Some((_, known)) => *known = score,
             None => self.wins.push((design.clone(), score)),
@@ -143,7 +137,7 @@ impl Work {
     }
 
     pub fn save_result(&self, page: &LessonState, result: GoalResult) {
-        if !page.is_presenting() {
+        if is_progress(page, &result) {
             self.records
                 .save_result(&self.slug, &self.brief.goal().id, result);
         }

@@ -20,7 +20,7 @@ use faultline_storage::results::GoalResult;
 use faultline_storage::shown::Shown;
 use faultline_view::display::Rect;
 
-use super::{Hints, Records, release_stage};
+use super::{Hints, Records, is_progress, release_stage};
 use crate::activity::Entry;
 use crate::state::ViewChoice;
 use crate::{Control, Effect, LessonState, Region, Timer, address_of};
@@ -85,6 +85,8 @@ pub struct ActiveGoal {
     verdict_at: Option<Time>,
     hints: Hints,
     is_untouched: bool,
+    /// A class's vote has made one of this attempt's moves.
+    is_voted: bool,
     /// A move or a setting has been chosen in this attempt, or may have come with its link.
     has_chosen: bool,
     reminder: Reminder,
@@ -168,6 +170,7 @@ impl ActiveGoal {
             verdict_at: None,
             hints: Hints::default(),
             is_untouched: true,
+            is_voted: false,
             has_chosen,
             reminder: Reminder::Due,
             last_input: None,
@@ -375,14 +378,15 @@ impl ActiveGoal {
             _ => {}
         }
         self.discount_revealed_answers(page);
-        if !self.board.is_won() || self.author != Author::Learner || self.is_uncounted() {
+        let is_own = self.author == Author::Learner && !self.is_voted;
+        if !self.board.is_won() || !is_own || self.is_uncounted() {
             return;
         }
         self.needs_coaching = false;
         let records = &self.records;
         let key = coaching_key(self.goal.kind());
         records.report(history::save(records.store(), &key, "yes"));
-        if self.goal.puzzle.is_some() && !page.is_presenting() {
+        if self.goal.puzzle.is_some() {
             records.save_puzzle(page.session());
         }
         if let Ok(link) = address_of(page.session()) {
@@ -396,10 +400,8 @@ impl ActiveGoal {
         Shown::read(self.records.store(), &page.lesson().slug, &self.goal.id)
     }
 
-    /// Saves the result, except in presenter mode: a class's result is not the presenter's own
-    /// progress.
     fn save_result(&self, page: &LessonState, result: GoalResult) {
-        if page.content.has_goal(&self.goal.id) && !page.is_presenting() {
+        if page.content.has_goal(&self.goal.id) && is_progress(page, &result) {
             self.records
                 .save_result(&page.lesson().slug, &self.goal.id, result);
         }

@@ -15,6 +15,8 @@ pub struct TestCase {
     pub title: String,
     /// How the program on the stage does in it; none while that is being found out.
     pub result: Option<CaseResult>,
+    /// Whether the program on the stage has passed all the other tests too.
+    pub has_passed_all: bool,
 }
 
 /// How one program does in a case.
@@ -80,6 +82,7 @@ impl TestCase {
     pub fn finding(&self) -> &str {
         match &self.result {
             None => "Running this case with your latest program\u{2026}",
+            Some(_) if self.has_passed_all => "All the other tests pass too.",
             Some(result) if result.verdict == Verdict::Passed => PASSED_CASE_NOTE,
             Some(result) => &result.found,
         }

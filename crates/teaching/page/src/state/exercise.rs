@@ -1,6 +1,6 @@
 //! The outcome of an exercise's tests, and one of their cases on the stage.
 
-use faultline_curriculum::suite::Feedback;
+use faultline_curriculum::suite::{Feedback, Verdict};
 use faultline_run::Run;
 use faultline_session::Session;
 
@@ -38,6 +38,9 @@ impl ExerciseState {
         let (run, case) = self.case.as_ref()?;
         let mut case = (run_conditions(session) == *run).then(|| case.clone())?;
         case.result.take_if(|result| result.code != session.code());
+        case.has_passed_all = case.verdict() == Some(Verdict::Passed)
+            && self.tested.step == session.step_index()
+            && self.tested.passed.as_deref() == Some(session.code());
         Some(case)
     }
 

@@ -40,6 +40,7 @@ impl LessonState {
     pub(super) fn show_graded_test(&mut self, feedback: Feedback) {
         let has_failed = !feedback.found.is_empty();
         self.stage_case(TestCase {
+            has_passed_all: false,
             scenario: feedback.scenario.clone(),
             title: format!("{}, seed {}", feedback.scenario, self.session().seed()),
             result: has_failed.then(|| CaseResult {

@@ -124,7 +124,8 @@ impl LessonState {
             | Press::Hands(..)
             | Press::JoinCode
             | Press::LiveRoom
-            | Press::SaveVotes => {}
+            | Press::SaveVotes
+            | Press::DiscardVotes => {}
             Press::Solve => self.demonstrate_solution(),
         }
     }

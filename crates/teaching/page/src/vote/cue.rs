@@ -72,7 +72,7 @@ impl VoteCue {
             is_elsewhere: lecture.is_elsewhere,
             room: room.map(|room| connection_status(room, lecture.record.late())),
             shows_code: lecture.shows_code,
-            has_results: lecture.record.polls.iter().any(Poll::has_votes),
+            has_results: lecture.has_kept_votes || lecture.record.polls.iter().any(Poll::has_votes),
         }
     }
 }

@@ -19,7 +19,8 @@ impl Lecture {
     pub(super) fn take_press(&mut self, page: &mut LessonState, press: Press) -> bool {
         match press {
             Press::Present | Press::Resume | Press::Speaker => return false,
-            Press::SaveVotes => self.browser.download(&self.record.csv()),
+            Press::SaveVotes => self.download(),
+            Press::DiscardVotes => self.discard(page),
             // While the join code fills the screen, nobody would see what a key did. Make it only
             // bring the lesson back.
             _ if std::mem::take(&mut self.shows_code) && press != Press::LiveRoom => {

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
+use faultline_storage::{Full, Store};
+
 use super::poll::{Phase, Poll, late_votes};
 use super::record::{Place, Record};
 use super::room::{Question, Request, Status};
-use super::{Attempt, Moment, Room, Source, Subject, Tally, VoteCue, Voting};
+use super::{Attempt, Moment, Room, Source, Subject, Tally, VoteCue, Voting, archive};
 use crate::keys::Press;
 use crate::state::{Modal, Slide};
 use crate::{Effect, LessonState, Message, Timer};
@@ -18,18 +20,28 @@ const LINGER_MS: u32 = 2_500;
 pub trait Browser {
     /// Keeps the record for as long as the tab is open.
     fn save(&self, record: &str);
+    /// The storage that outlives the tab.
+    fn device(&self) -> &dyn Store;
+    /// Tells the presenter if votes could not be kept there.
+    fn report_kept(&self, saved: Result<(), Full>);
+    /// Asks the presenter a question, and returns whether they agreed.
+    fn confirm(&self, question: &str) -> bool;
     /// Sends the live room a request, in JSON.
     fn tell_room(&self, request: &str);
     /// Hands the presenter a CSV file.
     fn download(&self, csv: &str);
     /// The local date, as in `2026-03-09`.
     fn today(&self) -> String;
+    /// The time of day, in milliseconds since 1970.
+    fn time_ms(&self) -> u64;
 }
 
 /// The votes of a lecture, as one lesson's page takes them.
 pub struct Lecture {
     pub(super) browser: Rc<dyn Browser>,
     pub(super) record: Record,
+    /// The device had votes from other tabs when the page opened.
+    pub(super) has_kept_votes: bool,
     pub(super) shows_code: bool,
     pub(super) is_lingering: bool,
     /// Another tab has the room open.
@@ -54,6 +66,7 @@ impl Lecture {
     pub fn new(browser: Rc<dyn Browser>, saved: Option<&str>) -> Self {
         let record = saved.map(Record::parse).unwrap_or_default();
         Self {
+            has_kept_votes: archive::has_kept_votes(browser.device()),
             browser,
             saved: record.clone(),
             record,
@@ -80,7 +93,35 @@ impl Lecture {
 
     pub(super) fn begin(&mut self, page: &LessonState, subject: &Subject) -> &mut Poll {
         let date = self.browser.today();
-        self.record.begin(&page.lesson().title, subject, date)
+        let kept = archive::polls(self.browser.device());
+        self.record
+            .begin(&page.lesson().title, subject, date, &kept)
+    }
+
+    pub(super) fn download(&self) {
+        let kept = archive::polls(self.browser.device());
+        self.browser.download(&self.record.csv(&kept));
+    }
+
+    /// Deletes the votes, apart from those of the open room, which would report them again.
+    pub(super) fn discard(&mut self, page: &mut LessonState) {
+        let open_room = self.room().map(|room| room.code.clone());
+        let question = match open_room {
+            Some(_) => "Delete all the votes on this device, except those of the open room?",
+            None => "Delete all the votes on this device?",
+        };
+        if !self.browser.confirm(question) {
+            return;
+        }
+        archive::discard(self.browser.device());
+        self.has_kept_votes = false;
+        self.hide_own();
+        self.record.polls.retain_mut(|poll| {
+            poll.stamp = None;
+            poll.room.is_some() && poll.room == open_room
+        });
+        page.emit(Effect::CloseMenu);
+        page.status.announce("The votes have been deleted.");
     }
 
     fn latest(&self, subject: &Subject) -> Option<&Poll> {
@@ -240,11 +281,28 @@ impl Lecture {
             step: page.session().step_index(),
             closing: page.shows_ending().then(|| page.ending.position()),
         });
+        self.keep_totals();
         if self.record != self.saved
             && let Ok(json) = serde_json::to_string(&self.record)
         {
             self.browser.save(&json);
             self.saved.clone_from(&self.record);
+        }
+    }
+
+    /// Copies new and changed polls to the archive, except those of a rehearsal.
+    fn keep_totals(&mut self) {
+        let rehearsal = self.record.room.as_ref().filter(|room| room.rehearsal);
+        for poll in &mut self.record.polls {
+            let is_rehearsed = rehearsal.is_some_and(|room| poll.room.as_ref() == Some(&room.code));
+            let is_due = match poll.stamp {
+                Some(_) => !self.saved.polls.contains(poll),
+                None => poll.has_votes(),
+            };
+            if is_due && !is_rehearsed {
+                let saved = archive::keep(self.browser.device(), poll, self.browser.time_ms());
+                self.browser.report_kept(saved);
+            }
         }
     }
 }
@@ -285,6 +343,10 @@ impl Voting for Lecture {
         if room.as_ref().map(|room| &room.code) != self.room().map(|room| &room.code) {
             self.last_request.clear();
             self.shows_code = false;
+            if let Some(room) = &room {
+                let kept = archive::polls(self.browser.device());
+                self.record.resume_room(&room.code, kept);
+            }
         }
         self.is_elsewhere = elsewhere;
         self.knows_of_room |= room.is_some();

@@ -118,6 +118,8 @@ pub(super) struct Poll {
     pub played: Option<usize>,
     /// When it was asked; release 0.5.0 did not note that.
     pub date: Option<String>,
+    /// Its name in the [archive](super::archive): the time of its first vote, in milliseconds.
+    pub stamp: Option<u64>,
 }
 
 impl Poll {

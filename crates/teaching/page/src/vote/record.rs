@@ -1,4 +1,5 @@
 //! Every vote of a lecture. It lasts as long as the tab, through reloads and from lesson to lesson.
+//! The totals outlive it in the [archive](super::archive).
 
 use faultline_exports::csv::{Cell, row};
 use serde::{Deserialize, Serialize};
@@ -58,9 +59,16 @@ impl Record {
         is_current.then_some(index)
     }
 
-    pub fn begin(&mut self, lesson: &str, subject: &Subject, date: String) -> &mut Poll {
-        let mut ids = (1..=self.polls.len() + 1).map(|number| format!("{}#{number}", subject.key));
-        let id = ids.find(|id| self.polls.iter().all(|poll| poll.id != *id));
+    /// Adds a poll, with an id that neither this tab nor the `kept` polls have used.
+    pub fn begin(
+        &mut self,
+        lesson: &str,
+        subject: &Subject,
+        date: String,
+        kept: &[Poll],
+    ) -> &mut Poll {
+        let mut ids = (1_u32..).map(|number| format!("{}#{number}", subject.key));
+        let id = ids.find(|id| self.polls.iter().chain(kept).all(|poll| poll.id != *id));
         let round = Round::new(subject.options.len(), self.room.is_none());
         let index = self.polls.len();
         self.polls.push(Poll {
@@ -77,8 +85,26 @@ impl Record {
             is_suspended: false,
             played: None,
             date: Some(date),
+            stamp: None,
         });
         &mut self.polls[index]
+    }
+
+    /// Takes over a room's polls from the tabs that hosted it before. The room itself knows only
+    /// the phones' votes, and not the hands or typed totals.
+    pub fn resume_room(&mut self, code: &str, kept: Vec<Poll>) {
+        for poll in kept {
+            if poll.room.as_deref() == Some(code) {
+                match self
+                    .polls
+                    .iter_mut()
+                    .find(|known| known.stamp == poll.stamp)
+                {
+                    Some(known) => *known = poll,
+                    None => self.polls.push(poll),
+                }
+            }
+        }
     }
 
     /// Takes the phones' votes, including any on questions that were asked from another tab.
@@ -124,19 +150,25 @@ impl Record {
         polls.flat_map(|poll| poll.late).sum()
     }
 
-    /// A row for each option of each round in which anybody voted.
-    pub fn csv(&self) -> String {
+    /// A row for each option of each round in which anybody voted, in this tab or in a `kept` poll.
+    pub fn csv(&self, kept: &[Poll]) -> String {
+        let is_elsewhere = |poll: &&Poll| self.polls.iter().all(|own| own.stamp != poll.stamp);
+        let polls: Vec<_> = kept
+            .iter()
+            .filter(is_elsewhere)
+            .chain(&self.polls)
+            .collect();
         let mut out = String::new();
-        let is_legacy = |poll: &Poll| {
+        let is_legacy = |poll: &&Poll| {
             poll.date.is_none() && poll.rounds.iter().all(|round| round.hands.is_empty())
         };
-        let width = if !self.polls.is_empty() && self.polls.iter().all(is_legacy) {
+        let width = if !polls.is_empty() && polls.iter().all(is_legacy) {
             LEGACY_COLUMN_COUNT
         } else {
             COLUMNS.len()
         };
         row(COLUMNS.into_iter().take(width).map(Cell::Text), &mut out);
-        for poll in &self.polls {
+        for poll in polls {
             for (number, round) in (1..).zip(&poll.rounds) {
                 if round.turnout() > 0 {
                     write_round(poll, number, round, width, &mut out);

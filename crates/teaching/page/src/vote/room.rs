@@ -93,6 +93,7 @@ impl Count {
             is_suspended: false,
             played: None,
             date: Some(date.to_owned()),
+            stamp: None,
         }
     }
 }

@@ -118,6 +118,17 @@ fn a_win_is_saved_before_its_replay_ends() {
 }
 
 #[test]
+fn a_design_and_its_win_are_kept_in_presenter_mode() {
+    let mut tab = open(LAUNCH_BRIEF);
+    tab.press("f").scale_to(3).test_design();
+    assert!(tab.state.is_presenting());
+    let later = open_on(&tab.device, LAUNCH_BRIEF);
+    assert_eq!(later.design(), tab.design());
+    assert!(later.brief().is_solved());
+    assert!(tab.device.result(SLUG, "design").unwrap().is_solved());
+}
+
+#[test]
 fn a_brief_offers_zones_and_outages_only_if_it_uses_them() {
     let outages = |tab: &Tab| -> Vec<String> {
         let rules = tab.brief().studio().rules();

@@ -308,3 +308,37 @@ fn a_win_over_several_seeds_replays_the_run_closest_to_failing() {
     assert_says(tab.goal().caption(&tab.state), "closest to failing");
     assert_ne!(tab.session().seed(), first);
 }
+
+#[test]
+fn a_win_on_a_larger_stage_is_kept() {
+    let mut tab = Tab::present(STALE_READ);
+    tab.rest().click("Alice.3").press("Delete");
+    assert_says(tab.finish_goal(), "Solved in 1 move.");
+    assert!(result(&tab).unwrap().is_solved());
+}
+
+#[test]
+fn what_the_forward_key_or_a_vote_plays_is_not_the_presenters_progress() {
+    let mut tab = Tab::present(STALE_READ);
+    for _ in 0..20 {
+        if !tab.rest().goal().board().is_won() {
+            tab.press("PageDown");
+        }
+    }
+    assert!(tab.goal().board().is_won());
+    assert_eq!(result(&tab), None);
+
+    let mut tab = Tab::present(ROUTING);
+    for _ in 0..20 {
+        if tab.rest().goal().board().is_won() {
+            break;
+        }
+        let right = tab.press("a").state.cue(true).vote.split.unwrap().right[0];
+        tab.press(&format!("{} Shift+Enter", right + 1));
+        if !tab.rest().goal().board().is_won() {
+            tab.press("PageDown");
+        }
+    }
+    assert!(tab.goal().board().is_won());
+    assert_eq!(tab.device.result("03-balancing", "overloaded"), None);
+}

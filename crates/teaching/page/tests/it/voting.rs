@@ -423,3 +423,58 @@ proptest! {
         }
     }
 }
+
+/// Closes the tab, and presents the question in a new one.
+fn in_new_tab(tab: &Tab) -> Tab {
+    tab.device.lecture.take();
+    tab.device.vote.take();
+    let mut next = tab.visit(QUESTION);
+    next.press("f").rest();
+    next
+}
+
+#[test]
+fn totals_outlive_their_tab_until_they_are_discarded() {
+    let mut first = Tab::present(QUESTION);
+    let before = csv(first.press("a 1 2 2").rest());
+    assert_eq!(before.len(), 4);
+
+    let mut second = in_new_tab(&first);
+    assert!(
+        second.state.tally().is_none(),
+        "the next class is asked afresh"
+    );
+    assert!(second.state.cue(true).vote.has_results);
+    assert_eq!(csv(&mut second), before);
+    let both = csv(second.press("a 3").rest());
+    assert_eq!((&both[..4], both.len()), (&before[..], 7));
+    assert_says(&both[6], "#2,");
+
+    let mut third = in_new_tab(&second);
+    third.device.declines.set(true);
+    assert_eq!(csv(third.send(Press::DiscardVotes)), both);
+    third.device.declines.set(false);
+    assert_eq!(csv(third.send(Press::DiscardVotes)).len(), 1);
+    assert_eq!(csv(&mut in_new_tab(&third)).len(), 1);
+}
+
+#[test]
+fn a_resumed_room_still_has_its_raised_hands() {
+    let mut first = with_room(Tab::present(QUESTION));
+    let counts = phones_vote(first.press("PageDown"), [[3, 2], [0, 0]]);
+    let before = csv(first.press("2 2").rest());
+    assert_eq!(split(&first).votes[..2], [3, 4]);
+
+    let mut second = in_new_tab(&first);
+    report(&mut second, "ROOM", &counts);
+    assert_eq!(split(&second).votes[..2], [3, 4]);
+    assert_eq!(csv(&mut second), before);
+}
+
+#[test]
+fn a_rehearsals_votes_are_not_kept() {
+    let mut tab = Tab::present(QUESTION);
+    report(&mut tab, "REHEARSAL", &[]);
+    assert_eq!(csv(tab.press("PageDown 1").rest()).len(), 4);
+    assert_eq!(csv(&mut in_new_tab(&tab)).len(), 1);
+}

@@ -5,6 +5,7 @@
 mod backup;
 mod briefs;
 mod copies;
+mod exercises;
 mod history;
 mod measured;
 mod practice;
@@ -12,6 +13,7 @@ mod progress;
 mod released;
 mod results;
 mod shown;
+mod site;
 mod studio;
 
 use std::cell::RefCell;

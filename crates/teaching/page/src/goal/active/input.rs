@@ -293,6 +293,7 @@ impl ActiveGoal {
         self.stop_solution_playback(page);
         self.close_menu(page);
         self.direct_move = None;
+        self.is_voted = input != Input::Restart && (self.is_voted || page.vote.is_shown);
         // A setting replaces the run, so it need not wait for the checker.
         let is_setting = self.goal.kind() == Kind::Tune && matches!(input, Input::Move(_));
         if self.is_busy(page) && input != Input::Restart && !is_setting {

@@ -80,6 +80,10 @@ impl ActiveGoal {
     }
 
     fn warn_of_wait(&mut self, page: &LessonState) {
+        // A presenter has probably just rehearsed the goal, which the class need not hear.
+        if page.is_presenting() {
+            return;
+        }
         let (rounds, allowed_mistakes) = self.rounds_and_allowed_mistakes();
         if let Some(wait_ms) = self.wait_ms(page, &Vec::from_iter(0..rounds), allowed_mistakes) {
             let wait = minutes(wait_ms);
@@ -132,12 +136,12 @@ impl ActiveGoal {
         }
     }
 
-    /// Whether this attempt at a decision goal could earn credit. It cannot in presenter mode, or
-    /// if the learner has already solved the goal.
+    /// Whether this attempt at a decision goal could earn credit. It cannot if a class has voted
+    /// on it, or if the learner has already solved the goal.
     fn is_credit_at_stake(&self, page: &LessonState) -> bool {
         let slug = &page.lesson().slug;
         self.goal.kind() == Kind::Decide
-            && !page.is_presenting()
+            && !self.is_voted
             && self.records.solution(slug, &self.goal.id).is_none()
     }
 
@@ -209,7 +213,7 @@ impl ActiveGoal {
         };
         if self.goal.has_variants() {
             verdict.reason += " Your next try is a new problem.";
-        } else if self.is_credit_at_stake(page) {
+        } else if self.is_credit_at_stake(page) && !page.is_presenting() {
             let wait = minutes(WAIT_MS);
             verdict.reason += &format!(" For {wait}, repeating these answers is only practice.");
         }
@@ -217,7 +221,7 @@ impl ActiveGoal {
 
     /// Advice after a wrong decision.
     pub(super) fn undo_advice(&self, page: &LessonState) -> &'static str {
-        if self.is_credit_at_stake(page) {
+        if self.is_credit_at_stake(page) && !page.is_presenting() {
             "Undo lets you practise this decision again, but the mistake still counts."
         } else {
             "Undo lets you make this decision again."

@@ -77,6 +77,8 @@ pub struct Device {
     pub pinned_panel: Cell<Option<Panel>>,
     pub vote: RefCell<Option<String>>,
     pub lecture: RefCell<Option<String>>,
+    /// While this is set, the presenter answers no when asked to confirm.
+    pub declines: Cell<bool>,
     /// The last request to the live room, and the last file that was downloaded.
     pub room_request: RefCell<String>,
     pub download: RefCell<String>,
@@ -133,6 +135,22 @@ impl Storage for Device {
 impl Browser for Device {
     fn save(&self, record: &str) {
         self.lecture.replace(Some(record.to_owned()));
+    }
+
+    fn device(&self) -> &dyn Store {
+        self
+    }
+
+    fn report_kept(&self, saved: Result<(), Full>) {
+        Records::report(self, saved);
+    }
+
+    fn confirm(&self, _: &str) -> bool {
+        !self.declines.get()
+    }
+
+    fn time_ms(&self) -> u64 {
+        self.clock_ms.get()
     }
 
     fn tell_room(&self, request: &str) {

@@ -117,7 +117,8 @@ pub fn opening(text: &str, device: &Device) -> Opening {
         pinned_panel: device.pinned_panel.get(),
         requested_panel: None,
         saved_vote: device.vote.borrow().clone(),
-        has_lecture: device.lecture.borrow().is_some(),
+        has_lecture: device.lecture.borrow().is_some()
+            || faultline_page::vote::has_kept_votes(device),
         guest: None,
     }
 }

@@ -1,0 +1,52 @@
+//! What a returning learner finds at an exercise.
+
+use faultline_storage::backup::Backup;
+use faultline_storage::draft::Draft;
+use faultline_storage::exercises::Exercises;
+use faultline_storage::progress::Progress;
+
+use crate::{COURSE, Memory};
+
+fn echo(store: &Memory) -> Exercises<'_> {
+    Exercises {
+        store,
+        slug: "31-echo",
+    }
+}
+
+#[test]
+fn each_exercise_has_its_own_program_and_passes_and_a_backup_carries_them() {
+    let here = Memory::default();
+    assert!(!echo(&here).has_programs());
+    echo(&here).set_program("first", "one").unwrap();
+    echo(&here).set_program("second", "two").unwrap();
+    echo(&here).note_passed("first", "one").unwrap();
+
+    let there = Memory::default();
+    Backup::of(&here, &Progress::default())
+        .restore(&there, &COURSE)
+        .unwrap();
+    for exercises in [echo(&here), echo(&there)] {
+        let programs = ["first", "second", "third"].map(|step| exercises.program(step));
+        assert_eq!(
+            programs,
+            [Some("one".to_owned()), Some("two".to_owned()), None]
+        );
+        assert!(exercises.has_passed(Some("first"), "one") && exercises.has_passed(None, "one"));
+        assert!(!exercises.has_passed(Some("second"), "one") && !exercises.has_passed(None, "two"));
+    }
+}
+
+#[test]
+fn running_a_program_is_an_attempt_and_typing_is_not() {
+    let store = Memory::default();
+    let mut draft = Draft::new("31-echo", 1, "");
+    draft.edit(&store, 1, "mine = 1").unwrap();
+    assert!(!echo(&store).was_attempted());
+    draft.run(&store, 2).unwrap();
+    assert!(echo(&store).was_attempted());
+
+    let unedited = Memory::default();
+    echo(&unedited).note_attempt().unwrap();
+    assert!(echo(&unedited).was_attempted());
+}

@@ -136,10 +136,6 @@ impl PageView<'_> {
                 .on_click(link.callback(move |_| Msg::Print(paper)))
         };
         let is_lesson = !self.state.content().is_playground();
-        let has_votes = self
-            .state
-            .voting()
-            .is_some_and(|voting| voting.cue(self.state).has_results);
         let run = [
             item("more-undo", "Undo", Press::Undo).class("narrow-only"),
             item("redo", "Redo", Press::Redo),
@@ -169,17 +165,6 @@ impl PageView<'_> {
             print("print", "Print a worksheet", Paper::Worksheet),
             print("print-key", "Print the answer key", Paper::Key),
         ];
-        let votes = has_votes.then(|| {
-            [
-                item("save-votes", "Download the votes", Press::SaveVotes),
-                item(
-                    "discard-votes",
-                    "Discard the votes\u{2026}",
-                    Press::DiscardVotes,
-                ),
-            ]
-        });
-        let votes = votes.into_iter().flatten();
         menu::more(
             self.site,
             [
@@ -191,7 +176,7 @@ impl PageView<'_> {
                         .chain(playground)
                         .chain(course),
                 ),
-                menu::group("Teaching", teaching.into_iter().chain(votes)),
+                menu::group("Teaching", teaching),
                 self.browser_group(),
             ],
         )
@@ -217,7 +202,19 @@ impl PageView<'_> {
                         .callback(|_| Message::ShowModal(Some(Modal::Backup))),
                 ),
         ];
-        menu::group("This browser", items)
+        let voting = self.state.voting();
+        let has_votes = voting.is_some_and(|voting| voting.cue(self.state).has_results);
+        let item = |id, name, press| button_of("", name).id(id).on_click(self.presses(press));
+        let votes = [
+            item("save-votes", "Download the votes", Press::SaveVotes),
+            item(
+                "discard-votes",
+                "Discard the votes\u{2026}",
+                Press::DiscardVotes,
+            ),
+        ];
+        let votes = votes.into_iter().filter(|_| has_votes);
+        menu::group("This browser", items.into_iter().chain(votes))
     }
 
     /// The bar above the sentence, while two runs are compared, that chooses which of them the

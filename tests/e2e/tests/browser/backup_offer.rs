@@ -12,7 +12,7 @@ use super::support::keyboard::press;
 use super::support::layout::assert_layout;
 use super::support::{lesson, saved};
 
-const CODE_KEY: &str = "/faultline.code.31-echo";
+const CODE_KEY: &str = "faultline.code.31-echo";
 const EXERCISE: &str = "#/31-echo?step=empty";
 const SAFARI: &str = "AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15";
 const IOS_CHROME: &str = "AppleWebKit/605.1.15 (KHTML, like Gecko) CriOS/130.0 Safari/604.1";
@@ -49,7 +49,7 @@ async fn is_offered(page: &Page) -> Result<bool> {
 /// Stores a program, as another tab would.
 async fn store(page: &Page, code: &str) -> Result<()> {
     let script =
-        format!("localStorage[{CODE_KEY:?}] = {code:?}; dispatchEvent(new Event('storage'));");
+        format!("localStorage['/{CODE_KEY}'] = {code:?}; dispatchEvent(new Event('storage'));");
     page.run(&script).await.map(drop)
 }
 

@@ -54,6 +54,7 @@ async fn two_hashes_are_compared_on_dropped_keys_and_their_link_reopens() -> Res
             .await?;
         page.click("#hash-tab-collisions").await?;
         page.click("#share-run").await?;
+        page.click("#hash-share-keys").await?;
         page.wait_for_text("#hash-share-about", "contains your 2 keys")
             .await?;
         settled(page).await?;

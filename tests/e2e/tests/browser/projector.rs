@@ -167,7 +167,9 @@ async fn a_presenter_shows_a_program_failing_its_tests() -> Result<()> {
     visit("projector-tests", reduced_motion_visit(), async |page| {
         let store_program = format!("localStorage['faultline.code.31-echo'] = {PREPARED:?};");
         page.before_load(&store_program).await?;
-        present(page, "#/31-echo?step=empty").await?;
+        present(page, "#/31-echo").await?;
+        lesson::follow(page, "#/31-echo?step=empty").await?;
+        // The class first sees the starter.
         page.click("#code-own").await?;
         (until_editor_has(page, PREPARED).await).context("bringing back a prepared program")?;
         (the_narration_describes_the_failed_test_on_the_stage(page).await)

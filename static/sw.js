@@ -20,9 +20,12 @@ const PATHS = new Map(Object.keys(FILES).map((path) => [placeOf(path), path]));
 const COMMON = /^(app\.bin|[\w-]+\.(js|json|svg|webmanifest)|(goal|page|room|shared|sweep)\/.*|course\/(glossary|index|outline|systems)\.bin|course\/titles\.json)$/;
 // Learners never need the editor of lessons, so even the whole course leaves it out until it is opened.
 const EDITOR = /^(editor\/|editor\.bin$|story_folder\.bin$)/;
-// Each feature is kept complete once the first of its parts, or a file that `opens` it, has been used.
+// Each feature is kept complete once the first of its parts, or a file that `opens` it, has been
+// used. It comes before any feature that it builds on.
 const FEATURES = [
   { files: EDITOR, parts: ["editor", "story_folder"] },
+  { files: /^hash\//, parts: ["hashes", "sharding", "code_tools"] },
+  { parts: ["sharding", "known_hashes"] },
   {
     // A recording only stands in for the engine.
     files: /^(code\/(?!tapes\/.*\.bin)|debugger\/)/,
@@ -30,9 +33,9 @@ const FEATURES = [
     parts: ["code_tools", "hosted", "measures"],
   },
   { files: /^studio\//, parts: ["studio", "studio_page", "studio_brief", "design_search"] },
-  { files: /^hash\//, parts: ["hashes"] },
   { files: /^(practice\/|course\/practice\.bin$)/, parts: ["practice"] },
-  { files: /^(history\/|test\/)/, opens: /^(history|test)\/$/, parts: ["node_test"] },
+  { files: /^history\//, opens: /^history\/page\.js$/, parts: [] },
+  { files: /^test\//, opens: /^test\/page\.js$/, parts: ["node_test"] },
   { files: /^article\//, opens: /^read\//, parts: ["figures"] },
   { parts: ["live_lab"] },
 ];

@@ -104,3 +104,19 @@ test("a page of a newer version is shown, but not kept in this one's copy", asyn
   assert.equal(await first.request("read/01-same/"), "Newer.");
   assert.deepEqual(placesIn(caches, "old"), []);
 });
+
+test("a feature is kept with the files that it loads later", async () => {
+  const later = ["history/worker.js", "known_hashes.bin"];
+  const files = course(OLD);
+  for (const place of ["history/page.js", "sharding.bin", ...later]) files[`${OLD}/${place}`] = place;
+  files[`${OLD}/parts.json`] = JSON.stringify({ ...PARTS, sharding: ["sharding"], known_hashes: ["known_hashes"] });
+  /** @type {Caches} */
+  const caches = {};
+  const first = worker("old", files, caches, () => {});
+  await first.install();
+  const keptOfLater = () => later.filter((place) => placesIn(caches, "old").includes(place));
+  await first.request(`${OLD}/history/page.js`);
+  assert.deepEqual(keptOfLater(), ["history/worker.js"]);
+  await first.request(`${OLD}/sharding.bin`);
+  assert.deepEqual(keptOfLater(), later);
+});

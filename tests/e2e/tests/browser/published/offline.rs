@@ -95,6 +95,9 @@ async fn a_lesson_that_was_opened_can_be_finished_without_a_network() -> Result<
         for step in steps {
             lesson::follow(page, &format!("{SHARDING}?step={}", step.id)).await?;
         }
+        page.click("#more summary").await?;
+        page.click("#share").await?;
+        page.wait_for("dialog input").await?;
         page.assert_clean().await?;
 
         page.open("#/09-bully").await?;

@@ -207,7 +207,9 @@ impl Reader<'_> {
             .collect();
         match self.goals {
             [] => {
-                let code = backup.program(self.slug).unwrap_or_default().to_owned();
+                let lesson = self.course.lesson(self.slug);
+                let code = lesson.and_then(|lesson| backup.answer(lesson));
+                let code = code.unwrap_or_default().to_owned();
                 let missing = format!("the backup has no program for {}", self.slug);
                 Ok(vec![program(program::UNNAMED, code, &missing)])
             }

@@ -6,6 +6,7 @@ use faultline_curriculum::{Block, Inline, Lesson, Track};
 use faultline_input::nearest::did_you_mean;
 use faultline_parser::folder::COURSE_FILE;
 use faultline_parser::{Files, manifest};
+use faultline_sim::Fingerprint;
 use faultline_systems::protocol;
 
 use crate::course_file::CourseFile;
@@ -124,8 +125,14 @@ impl Selection {
     /// `course.toml` lists under `with_solutions`, and unchanged built-in ones.
     pub fn private_slugs(&self) -> BTreeSet<String> {
         let [own, built_in] = [&self.files, &self.base].map(CourseFile::of);
-        let is_listed = |file: &CourseFile, slug: &str| {
-            (file.with_solutions.iter()).any(|name| name == slug || name == ALL)
+        let is_requested = |slug: &str| {
+            (own.with_solutions.iter()).any(|entry| match entry.split_once('@') {
+                Some((name, _)) => name == slug && *entry == self.edition(slug),
+                None => entry == slug || entry == ALL,
+            })
+        };
+        let is_public_built_in = |slug: &str| {
+            (built_in.with_solutions.iter()).any(|entry| entry.split('@').next() == Some(slug))
         };
         let is_unchanged = |slug: &str| {
             let is_its = |(path, _): &(&String, &String)| folder_of(path) == Some(slug);
@@ -133,9 +140,21 @@ impl Selection {
             self.is_included(slug) || own_files.eq(self.base.iter().filter(is_its))
         };
         let is_public =
-            |slug: &&str| is_listed(&own, slug) || is_listed(&built_in, slug) && is_unchanged(slug);
+            |slug: &&str| is_requested(slug) || is_public_built_in(slug) && is_unchanged(slug);
         let private = self.slugs().into_iter().filter(|slug| !is_public(slug));
         private.map(str::to_owned).collect()
+    }
+
+    /// A lesson's slug, `@` and a hash of its files. Such an entry under `with_solutions` lapses
+    /// when the lesson changes, so a fork does not inherit permission to publish its own answers.
+    pub fn edition(&self, slug: &str) -> String {
+        let mut hash = Fingerprint::new();
+        let files = (self.files.iter()).filter(|(path, _)| folder_of(path) == Some(slug));
+        // Hash the lines, because git may have changed their endings.
+        files
+            .flat_map(|(_, text)| text.lines())
+            .for_each(|line| hash.text(line));
+        format!("{slug}@{:08x}", hash.value() as u32)
     }
 
     /// The lessons that links, prerequisites and tracks may name, whether or not the course has them.

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_curriculum::Course;
+use faultline_curriculum::{Course, Lesson, Step};
 use faultline_run::format::progress_file::{LessonSteps, progress_file, read_progress_file};
 use faultline_runtime::text::shortened;
 use serde::Deserialize;
@@ -16,7 +16,7 @@ use crate::merge::{Merged, merge};
 use crate::progress::{LessonProgress, Progress};
 use crate::recovery::{original_key, set_aside};
 use crate::results::{self, Results};
-use crate::{Full, PREFIX, Store, briefs, copies, history, studio};
+use crate::{Full, PREFIX, Store, briefs, copies, exercises, history, studio};
 
 const VERSION: u64 = 2;
 /// The largest file that is read: several times what a browser stores for a site.
@@ -166,6 +166,19 @@ impl Backup {
     pub fn program(&self, slug: &str) -> Option<&str> {
         let code = self.storage.get(&history::latest_key(slug))?;
         Some(code.as_str()).filter(|code| !code.trim().is_empty())
+    }
+
+    /// The program that the page would show at the last exercise on which the learner has worked.
+    /// A later experiment with one of the lesson's examples does not replace it.
+    pub fn answer(&self, lesson: &Lesson) -> Option<&str> {
+        let stored = |step: &Step| {
+            self.storage
+                .get(&exercises::program_key(&lesson.slug, &step.id))
+        };
+        let answer = lesson.steps.iter().rev().find_map(stored);
+        answer
+            .map(String::as_str)
+            .or_else(|| self.program(&lesson.slug))
     }
 
     /// The `#/…` link to the learner's best solution of a goal, if the backup has one.

@@ -3,6 +3,10 @@
 use crate::history::{self, Kind};
 use crate::{Full, Store};
 
+pub(crate) fn program_key(slug: &str, step: &str) -> String {
+    format!("faultline.exercise.v1.{slug}.{step}")
+}
+
 /// One lesson's exercises in a store.
 pub struct Exercises<'a> {
     /// Where they are kept.
@@ -68,7 +72,7 @@ impl Exercises<'_> {
     }
 
     fn program_key(&self, step: &str) -> String {
-        format!("faultline.exercise.v1.{}.{step}", self.slug)
+        program_key(self.slug, step)
     }
 
     fn passed_key(&self, code: &str) -> String {

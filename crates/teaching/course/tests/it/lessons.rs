@@ -24,11 +24,24 @@ fn every_lesson_is_held_to_the_strict_rules() {
 
 #[test]
 fn every_lesson_is_listed_as_one_whose_solutions_are_published() {
-    let private = Selection::new(lessons(), Files::new()).private_slugs();
+    let selection = Selection::new(lessons(), Files::new());
+    let private = selection.private_slugs();
+    let entries: Vec<_> = private.iter().map(|slug| selection.edition(slug)).collect();
     assert!(
-        private.is_empty(),
-        "add {private:?} to with_solutions in course.toml"
+        entries.is_empty(),
+        "under with_solutions in lessons/course.toml, write {entries:?}"
     );
+}
+
+#[test]
+fn a_forks_changed_lesson_keeps_its_solutions_and_notes_private() {
+    let mut files = lessons();
+    *files.get_mut("09-bully/lesson.md").unwrap() += "\nThe exam asks about the second timeout.\n";
+    for text in files.values_mut() {
+        *text = text.replace('\n', "\r\n");
+    }
+    let private = Selection::new(files, Files::new()).private_slugs();
+    assert_eq!(Vec::from_iter(private), ["09-bully"]);
 }
 
 /// Links refer to step ids, and saved progress refers to step ids and option positions, so neither

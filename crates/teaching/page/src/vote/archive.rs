@@ -1,6 +1,6 @@
 //! The polls that the device keeps until the presenter discards them, whichever tab took them.
 //!
-//! Each poll has a key of its own, so tabs cannot overwrite each other's votes.
+//! Each poll has a key of its own and a revision, so tabs cannot overwrite each other's votes.
 
 use faultline_storage::{Full, Store, history};
 
@@ -26,15 +26,28 @@ pub fn has_kept_votes(store: &dyn Store) -> bool {
 
 /// The kept polls, in the order in which they got their first votes.
 pub(super) fn polls(store: &dyn Store) -> Vec<Poll> {
-    let read = |key: String| serde_json::from_str(&store.get(&key)?).ok();
-    let mut polls: Vec<Poll> = keys(store).filter_map(read).collect();
-    polls.retain(Poll::is_well_formed);
+    let mut polls: Vec<_> = keys(store).filter_map(|key| read(store, &key)).collect();
     polls.sort_by_key(|poll| poll.stamp);
     polls
 }
 
+/// Replaces a poll with another tab's newer copy, and returns whether there was one.
+pub(super) fn refresh(store: &dyn Store, poll: &mut Poll) -> bool {
+    let kept = poll.stamp.and_then(|stamp| read(store, &key(stamp)));
+    let newer = kept.filter(|kept| kept.revision > poll.revision);
+    newer.map(|newer| *poll = newer).is_some()
+}
+
+fn read(store: &dyn Store, key: &str) -> Option<Poll> {
+    let poll = serde_json::from_str(&store.get(key)?).ok();
+    poll.filter(Poll::is_well_formed)
+}
+
 /// Saves a poll's latest totals, or forgets it if its votes have all been taken back.
 pub(super) fn keep(store: &dyn Store, poll: &mut Poll, now_ms: u64) -> Result<(), Full> {
+    if refresh(store, poll) {
+        return Ok(());
+    }
     if !poll.has_votes() {
         if let Some(stamp) = poll.stamp.take() {
             store.remove(&key(stamp));
@@ -44,6 +57,7 @@ pub(super) fn keep(store: &dyn Store, poll: &mut Poll, now_ms: u64) -> Result<()
     let unused = || (now_ms..).find(|stamp| store.get(&key(*stamp)).is_none());
     let stamp = poll.stamp.or_else(unused).ok_or(Full)?;
     poll.stamp = Some(stamp);
+    poll.revision += 1;
     let json = serde_json::to_string(poll).map_err(|_| Full)?;
     history::save(store, &key(stamp), &json)
 }

@@ -333,6 +333,9 @@ fn forward_label_in_vote(poll: &Poll, subject: &Subject) -> &'static str {
 impl Voting for Lecture {
     fn press(&mut self, page: &mut LessonState, press: Press) -> bool {
         self.newly_late = 0;
+        for poll in &mut self.record.polls {
+            archive::refresh(self.browser.device(), poll);
+        }
         self.take_press(page, press)
     }
 

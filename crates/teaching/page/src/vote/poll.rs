@@ -120,6 +120,9 @@ pub(super) struct Poll {
     pub date: Option<String>,
     /// Its name in the [archive](super::archive): the time of its first vote, in milliseconds.
     pub stamp: Option<u64>,
+    /// How often it has been saved there, which tells a tab that another has newer totals.
+    #[serde(default)]
+    pub revision: u32,
 }
 
 impl Poll {

@@ -86,6 +86,7 @@ impl Record {
             played: None,
             date: Some(date),
             stamp: None,
+            revision: 0,
         });
         &mut self.polls[index]
     }

@@ -94,6 +94,7 @@ impl Count {
             played: None,
             date: Some(date.to_owned()),
             stamp: None,
+            revision: 0,
         }
     }
 }

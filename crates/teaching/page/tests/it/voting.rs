@@ -469,6 +469,12 @@ fn a_resumed_room_still_has_its_raised_hands() {
     report(&mut second, "ROOM", &counts);
     assert_eq!(split(&second).votes[..2], [3, 4]);
     assert_eq!(csv(&mut second), before);
+
+    // If the first tab is still open, it neither hides nor undoes what the second has counted.
+    let later = csv(second.press("1").rest());
+    assert_ne!(later, before);
+    assert_eq!(csv(&mut first), later);
+    assert_eq!(csv(&mut in_new_tab(&first)), later);
 }
 
 #[test]

@@ -50,3 +50,13 @@ fn running_a_program_is_an_attempt_and_typing_is_not() {
     echo(&unedited).note_attempt().unwrap();
     assert!(echo(&unedited).was_attempted());
 }
+
+#[test]
+fn a_backup_hands_in_the_exercises_program_and_not_a_later_experiment() {
+    let store = Memory::with(&[("faultline.code.31-echo", "experiment")]);
+    let lesson = COURSE.lesson("31-echo").unwrap();
+    let backup = || Backup::of(&store, &Progress::default());
+    assert_eq!(backup().answer(lesson), Some("experiment"));
+    echo(&store).set_program("empty", "answer").unwrap();
+    assert_eq!(backup().answer(lesson), Some("answer"));
+}

@@ -116,7 +116,7 @@ async fn a_visit_without_code_is_within_its_budget_with_the_offline_copy() -> Re
             if bytes > UNASKED_BYTES_MAX {
                 over_budget.push(address.clone());
             }
-            Ok(())
+            page.assert_clean().await
         })
         .await?;
     }

@@ -13,6 +13,8 @@ const OURS = `faultline ${registration.scope} `;
 const KEPT = OURS + VERSION;
 // A cache's entry that says "whole" or "opened".
 const EXTENT = "?extent";
+const NOT_KEPT =
+  "This page is not on this device, and there is no network. To keep every page, choose Use offline on the home page.";
 const FOLDER = /^[0-9a-f]{12}\//;
 const PATHS = new Map(Object.keys(FILES).map((path) => [placeOf(path), path]));
 
@@ -281,7 +283,10 @@ async function answer(event) {
   const isRoom = place.startsWith("live/");
   if (!isListed && !isRoom) return fetch(request);
 
-  const response = await fetch(file);
+  const response = await fetch(file).catch((error) => {
+    if (request.mode === "navigate") return new Response(NOT_KEPT, { status: 503 });
+    throw error;
+  });
   // The site has been replaced, and this version's file with it. Make way for the new version.
   if (response.status === 404) {
     if (registration.waiting) registration.waiting.postMessage("take-over");

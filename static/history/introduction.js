@@ -13,8 +13,8 @@ const WAYS = [
   ],
   [
     "Or as plain text",
-    "Give the client, the event, the operation, any key and the value.",
-    "alice invoke write x 1\nalice ok write x 1",
+    "Give the process (a client), the type, the function, any key and the value.",
+    "alice invoke write x 1\nalice ok write x 1\nbob invoke read x\nbob ok read x 1",
   ],
 ];
 

@@ -60,6 +60,7 @@ const megabytes = (bytes) => `${Math.max(1, Math.round(bytes / 1e6))} MB`;
 class OfflineCopy extends HTMLElement {
   #button = make("button.btn", { id: "keep-whole", type: "button", disabled: true }, KEEP_WHOLE);
   #progress = make("progress", { hidden: true, "aria-label": "Downloading the course" });
+  #remaining = make("span.muted", { hidden: true });
   #status = make("p", { id: "offline-status", role: "status", tabIndex: -1 });
   #timer = 0;
 
@@ -68,7 +69,7 @@ class OfflineCopy extends HTMLElement {
       this.#status.focus();
       void this.#update("keep-whole");
     };
-    this.replaceChildren(make("p", {}, this.#button, this.#progress), this.#status);
+    this.replaceChildren(make("p", {}, this.#button, this.#progress, this.#remaining), this.#status);
     void this.#update("status");
   }
 
@@ -86,6 +87,7 @@ class OfflineCopy extends HTMLElement {
     const isDownloading = isWanted && !isReady && !hasFailed;
     Object.assign(this.#button, { disabled: false, hidden: isReady || isDownloading });
     Object.assign(this.#progress, { hidden: !isDownloading, max: bytes, value: bytes - missingBytes });
+    Object.assign(this.#remaining, { hidden: !isDownloading, textContent: `${megabytes(missingBytes)} to go` });
     if (isReady) this.#say("The whole course is on this device, and works without a network.");
     else if (isDownloading) this.#say("Downloading the course. You can close this and carry on with a lesson.");
     else if (isWanted) this.#say(`The download stopped with ${megabytes(missingBytes)} to go. Check your connection and free space, and try again.`);

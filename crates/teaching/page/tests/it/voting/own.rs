@@ -38,9 +38,10 @@ fn one_key_asks_for_an_opinion_over_any_stage_and_leaves_it_as_it_was() {
         );
         assert_eq!(on_phones(tab.press("PageDown").rest()), Value::Null);
         assert_eq!(page_state(&tab), before);
+        // The turnout includes the hand that was counted after the reload.
         assert_says(
             &csv(&mut tab)[1],
-            "/own-question#1,Which do you choose?,1,A,Option A,,5,7",
+            "/own-question#1,Which do you choose?,1,A,Option A,,5,8",
         );
     }
 }

@@ -120,7 +120,7 @@ try {
     const course = new Course(lessons, folder);
     for await (const address of createInterface({ input: process.stdin })) process.stdout.write(course.reply(address));
   } else if (mode === "secrets") {
-    console.log(String(Course.has_secrets(lessons)));
+    process.stdout.write(`${Course.has_secrets(lessons)}\n`);
   } else if (mode === "all") {
     const course = new Course(lessons, cache);
     if (isMainThread) await writeAll(course);

@@ -8,7 +8,7 @@ import { counted } from "../../shared/words.js";
 
 const ENDING =
   "Ending the room disconnects everyone and deletes their ballots and reports. " +
-  "First download the results, and a lab’s figures from the lab view, if you want them.";
+  "The totals of the votes are kept. If you want a lab’s figures, first download them from the lab view.";
 
 /**
  * @param {RoomStatus} room

@@ -119,7 +119,7 @@ pub enum ExportError {
     HistoryFull {
         /// The limit, in digits.
         most: String,
-        /// What it counts.
+        /// The unit of the limit, such as "operations".
         noun: &'static str,
         /// When the last that was recorded began.
         at: Time,

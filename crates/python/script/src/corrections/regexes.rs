@@ -101,7 +101,7 @@ fn ranges(edges: &[u32]) -> Vec<u32> {
 /// categories. Those for `\w` decide on some characters for the whole set, so they must come last.
 fn category_ranges(category: u32, vm: &VirtualMachine) -> Vec<PyObjectRef> {
     static DIGITS: LazyLock<Vec<u32>> = LazyLock::new(|| edges(|c| unicode::decimal(c).is_some()));
-    /// What only the matcher takes for a letter, such as the vowel signs of Devanagari.
+    /// Characters that only the matcher takes for letters, such as Devanagari's vowel signs.
     static MARKS: LazyLock<Vec<u32>> =
         LazyLock::new(|| edges(|c| !unicode::is_alpha(c) && c.is_alphabetic() && !c.is_numeric()));
     let codes = match category {

@@ -1,4 +1,4 @@
-//! What a returning learner finds at an exercise.
+//! A returning learner's programs, passes and attempts at an exercise.
 
 use faultline_storage::backup::Backup;
 use faultline_storage::draft::Draft;

@@ -78,7 +78,7 @@ impl PageView<'_> {
             .id("violation")
             .text(format!("{} ", violation.claim()))
             .child(moment)
-            .child(el("span").text(". "))
+            .child(el("span").text(violation.ending()))
     }
 
     /// The step's slider, if it has one.

@@ -9,7 +9,7 @@ use faultline_systems::{ParamSpec, Value};
 
 use crate::Outcome;
 use crate::topics::Topic;
-use crate::words::moment;
+use crate::words::{moment, quoted};
 
 /// A sentence names at most this many settings.
 const NAMED_SETTINGS_MAX: usize = 2;
@@ -66,18 +66,41 @@ impl Cause {
         })
     }
 
-    /// The first word of a sentence ("With" or "Without"), and the phrase for the change that
-    /// follows it.
-    pub fn lead(&self, topic: Option<&dyn Topic>) -> (&'static str, String) {
+    /// When the change first acts: the time of its command, or else the start.
+    pub fn time(&self) -> Time {
+        match self {
+            Self::Added(command, _) | Self::Removed(command) => Time::from_nanos(command.at),
+            _ => Time::ZERO,
+        }
+    }
+
+    /// The parameter, if exactly one has changed.
+    pub fn only_setting(&self) -> Option<&'static ParamSpec> {
+        match self {
+            Self::Settings(settings) if settings.len() == 1 => Some(settings[0].0),
+            _ => None,
+        }
+    }
+
+    /// The first word of a sentence, such as "With" or "When", and the words for the change that
+    /// follow it.
+    pub fn lead(&self, topic: &dyn Topic) -> (&'static str, String) {
         match self {
             Self::Settings(settings) => {
                 let phrases = settings
                     .iter()
-                    .map(|(spec, [_, value])| phrase(topic, spec, *value));
+                    .map(|(spec, [_, value])| setting_phrase(topic, spec, *value));
                 ("With", listed(phrases, "and"))
             }
-            Self::Added(command, _) => ("With", command_phrase(topic, command)),
-            Self::Removed(command) => ("Without", command_phrase(topic, command)),
+            Self::Added(command, _) => match (standing_phrase(command), event(topic, command)) {
+                (Some(phrase), _) => ("With", phrase),
+                (None, Some(event)) => ("When", event),
+                (None, None) => ("With", quoted_command(command)),
+            },
+            Self::Removed(command) => {
+                let phrase = standing_phrase(command);
+                ("Without", phrase.unwrap_or_else(|| quoted_command(command)))
+            }
             Self::Seed => ("With", "other random choices".to_owned()),
             Self::Program => ("With", "this program".to_owned()),
             Self::Several => ("With", "these changes".to_owned()),
@@ -85,26 +108,28 @@ impl Cause {
     }
 
     /// The setting before the change, such as "with a fanout of 1"; empty if that is not one value.
-    pub fn circumstance(&self, topic: Option<&dyn Topic>) -> String {
-        match self {
+    pub fn circumstance(&self, topic: &dyn Topic) -> String {
+        let phrase = match self {
             Self::Settings(settings) => match settings[..] {
-                [(spec, [value, _])] => format!("with {}", phrase(topic, spec, value)),
-                _ => String::new(),
+                [(spec, [value, _])] => Some(setting_phrase(topic, spec, value)),
+                _ => None,
             },
-            Self::Added(_, Some(replaced)) => format!("with {}", command_phrase(topic, replaced)),
-            _ => String::new(),
-        }
+            Self::Added(_, Some(replaced)) => standing_phrase(replaced),
+            _ => None,
+        };
+        phrase.map_or_else(String::new, |phrase| format!("with {phrase}"))
     }
 }
 
-fn phrase(topic: Option<&dyn Topic>, spec: &ParamSpec, value: Value) -> String {
-    if let Some(topic_phrase) = topic.and_then(|topic| topic.phrase(spec.name, value)) {
+/// A setting in words that can follow "with".
+pub(crate) fn setting_phrase(topic: &dyn Topic, spec: &ParamSpec, value: Value) -> String {
+    if let Some(topic_phrase) = topic.phrase(spec.name, value) {
         return topic_phrase;
     }
     let label = spec.label;
     match value {
         Value::Bool(_) => format!("{label} {}", value_text(spec, value)),
-        Value::Choice(_) => format!("{label} set to \u{201c}{}\u{201d}", value_text(spec, value)),
+        Value::Choice(_) => format!("{label} set to {}", quoted(&value_text(spec, value))),
         // Omit the unit: the label says what is counted, and "1 nodes" would be wrong.
         Value::Int(count @ 0..) if !spec.unit.contains(['/', '%', ' ']) => {
             format!("{label} set to {}", grouped(count.unsigned_abs()))
@@ -113,18 +138,80 @@ fn phrase(topic: Option<&dyn Topic>, spec: &ParamSpec, value: Value) -> String {
     }
 }
 
-/// A command in words. One at time zero is described as a setting; any other is quoted with its
-/// time.
-fn command_phrase(topic: Option<&dyn Topic>, command: &TimedCommand) -> String {
-    let text = label::long(&command.text);
-    let at = moment(Time::from_nanos(command.at));
-    match command.text.split(' ').next() {
-        Some("loss") if command.at == 0 && command.text == "loss 0" => "no loss".to_owned(),
-        Some("loss" | "size") if command.at == 0 => text,
-        Some("add") if command.text == "add" => {
-            let noun = topic.map_or("node", |topic| topic.node_noun());
-            format!("another {noun} from {at}")
-        }
-        _ => format!("\u{201c}{text}\u{201d} at {at}"),
+/// A command that a control in the settings places at time zero, described as a setting.
+fn standing_phrase(command: &TimedCommand) -> Option<String> {
+    match command.text.split(' ').collect::<Vec<_>>()[..] {
+        _ if command.at > 0 => None,
+        ["loss", "0"] => Some("no loss".to_owned()),
+        ["loss" | "size", ..] => Some(label::long(&command.text)),
+        ["latency", range] => Some(format!("a latency of {}", latency(range))),
+        _ => None,
     }
+}
+
+/// A command with its time, as a clause that can follow "when".
+fn event(topic: &dyn Topic, command: &TimedCommand) -> Option<String> {
+    let words: Vec<&str> = command.text.split(' ').collect();
+    let noun = topic.node_noun();
+    let node = |name: &str| {
+        let is_word = name.len() > 1 && name.chars().all(|letter| letter.is_ascii_lowercase());
+        format!("{} {name}", if is_word { "the" } else { noun })
+    };
+    let at = moment(Time::from_nanos(command.at));
+    if let Some(clause) = topic.event(&words) {
+        return Some(format!("{clause} at {at}"));
+    }
+    let clause = match words[..] {
+        ["crash", name] => format!("{} crashes", node(name)),
+        ["restart", name] => format!("{} restarts", node(name)),
+        ["restart", name, "--empty"] => format!("{} loses its disk", node(name)),
+        ["pause", name] => format!("{} freezes", node(name)),
+        ["resume", name] => format!("{} resumes", node(name)),
+        ["slow", name, "1"] => format!("{} returns to normal speed", node(name)),
+        ["slow", name, factor] if factor.starts_with("0.") => format!("{} speeds up", node(name)),
+        ["slow", name, factor] => format!("{} becomes {factor} times slower", node(name)),
+        ["clock", name, _] => format!("the clock of {} changes speed", node(name)),
+        ["offset", name, _] => format!("the clock of {} is reset", node(name)),
+        ["partition", sides] => {
+            let mut sides = sides.split('|');
+            match sides.find(|side| !side.contains([',', '-'])) {
+                Some(name) => format!("{} is cut off", node(name)),
+                None => "the network splits".to_owned(),
+            }
+        }
+        ["cut", link] => {
+            let (from, to) = link.split_once('>')?;
+            format!("the link from {} to {} is cut", node(from), node(to))
+        }
+        ["heal"] => "the network heals".to_owned(),
+        ["loss", "0"] => "the network stops losing messages".to_owned(),
+        ["loss", percent] => format!("the network starts losing {percent}% of messages"),
+        ["duplication", "0"] => "the network stops duplicating messages".to_owned(),
+        ["duplication", percent] => {
+            format!("the network starts duplicating {percent}% of messages")
+        }
+        ["latency", range] => format!("the latency becomes {}", latency(range)),
+        ["drop", _] => "a message is dropped".to_owned(),
+        ["duplicate", _] => "a message is duplicated".to_owned(),
+        ["delay", _, _] => "a message is delayed".to_owned(),
+        ["hold", _] => "a message is held back".to_owned(),
+        ["deliver", _] => "a message is delivered".to_owned(),
+        ["add"] => format!("another {noun} joins"),
+        _ => return None,
+    };
+    Some(format!("{clause} at {at}"))
+}
+
+/// A range such as "30-300ms", in words.
+fn latency(range: &str) -> String {
+    match range.trim_end_matches("ms").split_once('-') {
+        Some((low, high)) if low == high => format!("{low}\u{a0}ms"),
+        Some((low, high)) => format!("{low} to {high}\u{a0}ms"),
+        None => range.to_owned(),
+    }
+}
+
+fn quoted_command(command: &TimedCommand) -> String {
+    let at = moment(Time::from_nanos(command.at));
+    format!("{} at {at}", quoted(&label::long(&command.text)))
 }

@@ -1,27 +1,37 @@
-//! Experiments: the result of a whole run, and one sentence on what a change did to it. This crate
-//! is internal, and may change in any release.
+//! Experiments: the result of a run over a period, and one sentence on what a change did to it. This
+//! crate is internal, and may change in any release.
 //!
-//! An [`Outcome`] is a run computed to its end. [`explain`] compares two of them: it finds what the
-//! reader changed, asks the system's topic to measure both runs, and then writes the sentence. The
-//! seven key topics each have a file in `topics`, with their [questions](Question) and the tests of
-//! their first experiments. Any other system is described by its headline. The home page's tour has
-//! a [`demo`] of each key topic.
+//! An [`Outcome`] is a run computed to the end of the period. [`summarise`] measures two of them
+//! into [`Figures`], finds what the reader changed, and asks the system's topic for its findings.
+//! Those are [templates](template) that can only quote the figures, so each number in a
+//! [`Sentence`] is a [`Claim`], which `tests/claims` recomputes from the trace.
+//!
+//! The topics are in `topics`, with their [questions](Question) and the tests of their first
+//! experiments. The home page's tour has a [`demo`] of each key topic.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
+mod advice;
 mod cause;
 pub mod demo;
+mod figures;
+mod measured;
 mod outcome;
 mod question;
 mod sentence;
 mod summary;
+pub mod template;
 #[cfg(test)]
 mod testing;
 mod topics;
 mod words;
 
+pub use advice::Advice;
+pub use figures::{Figure, Figures};
+pub use measured::Comparison;
 pub use outcome::Outcome;
 pub use question::{Question, questions};
-pub use sentence::{Comparison, Sentence, Violation, explain};
+pub use sentence::{Sentence, Violation};
 pub use summary::{Summarise, Summary, summarise};
+pub use template::{Claim, Side};

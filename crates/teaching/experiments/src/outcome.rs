@@ -77,13 +77,14 @@ impl Outcome {
         self.next_pane == self.labs.len()
     }
 
-    /// Processes up to `max_events` more events.
-    pub fn advance(&mut self, max_events: u64) {
-        if let Some(lab) = self.labs.get_mut(self.next_pane)
-            && lab.seek(self.end, max_events).reached
-        {
-            self.next_pane += 1;
-        }
+    /// Processes up to `max_events` more events, and returns how many that was.
+    pub fn advance(&mut self, max_events: u64) -> u64 {
+        let Some(lab) = self.labs.get_mut(self.next_pane) else {
+            return 0;
+        };
+        let progress = lab.seek(self.end, max_events);
+        self.next_pane += usize::from(progress.reached);
+        progress.events
     }
 
     /// The share of the run's time that has been computed, from 0 to 1.

@@ -73,5 +73,5 @@ impl Question {
 
 /// The questions of a system's playground; none unless it is one of the key topics.
 pub fn questions(system: &str) -> &'static [Question] {
-    topics::of(system).map_or(&[], |topic| topic.questions())
+    topics::of(system).questions()
 }

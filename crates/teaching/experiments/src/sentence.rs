@@ -1,44 +1,33 @@
-//! Writes one sentence on what a change did to a run, and what it cost.
+//! Puts an experiment's figures into words: what the reader changed, and what followed.
 
 use std::fmt;
 
 use faultline_sim::Time;
-use faultline_systems::text::{capitalised, counted, grouped};
-use faultline_systems::{Lab, PropertyState};
-use faultline_view::comparison::Headline;
+use faultline_systems::PropertyState;
+use faultline_systems::text::{capitalised, listed};
 
-use crate::cause::Cause;
-use crate::topics::{self, Finding};
-use crate::words::{instead_of, moment};
-use crate::{Outcome, Question};
+use crate::measured::Measured;
+use crate::template::{Claim, Template};
+use crate::topics::{Finding, Rank};
+use crate::words::{moment, quoted};
 
-/// The complete outcomes that a sentence is about.
-#[derive(Clone, Copy)]
-pub struct Comparison<'a> {
-    /// The run on the stage.
-    pub after: &'a Outcome,
-    /// The run before the reader's change, with the same panes.
-    pub before: Option<&'a Outcome>,
-    /// The question that led from one to the other.
-    pub question: Option<&'a Question>,
-    /// The names of the panes, if there are several.
-    pub titles: &'a [String],
-}
+/// Clauses are left out once the result would have more characters than this, which is about four
+/// lines on a phone.
+const RESULT_CHARS_MAX: usize = 180;
 
 /// The sentence that describes an experiment. It reads `lead`, `change` and then `result`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sentence {
     /// Such as "With"; empty if nothing was changed.
-    pub lead: &'static str,
+    pub lead: String,
     /// Such as "a fanout of 2", which the page highlights.
     pub change: String,
     /// Everything after that, starting with its punctuation.
     pub result: String,
     /// The first invariant that the run violates.
     pub violation: Option<Violation>,
-    /// The setting before the change, such as "with a fanout of 1". The headline shows it after the
-    /// earlier run's figure, if it fits. It may be empty.
-    pub circumstance: String,
+    /// The figures behind `result`.
+    pub claims: Vec<Claim>,
 }
 
 /// A property that a run does not keep.
@@ -48,33 +37,46 @@ pub struct Violation {
     pub text: &'static str,
     /// When it stops holding.
     pub at: Time,
-    /// The index of the pane.
+    /// The index of the pane in which it does so first.
     pub pane: usize,
-    /// The pane's title; empty if the sentence describes only that pane.
-    pub title: String,
+    /// The titles of all the panes that violate it; none if the sentence describes only one pane.
+    pub titles: Vec<String>,
+    /// Whether the earlier run violates it at the same moment, so that the change is not to blame.
+    pub is_as_before: bool,
 }
 
 impl Violation {
     /// The part of the violation's description that precedes its time.
     pub fn claim(&self) -> String {
-        let pane_phrase = if self.title.is_empty() {
-            String::new()
-        } else {
-            format!(" in \u{201c}{}\u{201d}", self.title)
+        let places = listed(self.titles.iter().map(|title| quoted(title)), "and");
+        let places = match self.titles.len() {
+            0 => String::new(),
+            1 => format!(" in {places}"),
+            _ => format!(" in {places}, first"),
         };
-        format!("\u{201c}{}\u{201d} is violated{pane_phrase} at", self.text)
+        format!("{} is violated{places} at", quoted(self.text))
     }
 
     /// Its time, to a tenth of a second.
     pub fn moment(&self) -> String {
         moment(self.at)
     }
+
+    /// The part of its description that follows its time.
+    pub fn ending(&self) -> &'static str {
+        if self.is_as_before {
+            ", as before. "
+        } else {
+            ". "
+        }
+    }
 }
 
 impl fmt::Display for Sentence {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(violation) = &self.violation {
-            write!(out, "{} {}. ", violation.claim(), violation.moment())?;
+            let [claim, moment] = [violation.claim(), violation.moment()];
+            write!(out, "{claim} {moment}{}", violation.ending())?;
         }
         if !self.lead.is_empty() {
             write!(out, "{} {}", self.lead, self.change)?;
@@ -83,124 +85,143 @@ impl fmt::Display for Sentence {
     }
 }
 
-/// Describes a run's result, and how it differs from that of the run before.
-pub fn explain(comparison: Comparison) -> Sentence {
-    explain_panes(comparison, &affected_panes(comparison))
+/// A finding in words.
+struct Clause {
+    rank: Rank,
+    text: String,
+    claims: Vec<Claim>,
 }
 
-/// Like [`explain`], for some of the panes.
-pub(crate) fn explain_panes(comparison: Comparison, described: &[usize]) -> Sentence {
-    let Comparison { after, titles, .. } = comparison;
-    let topic = topics::of(&after.run().system);
-    let cause = comparison
-        .before
-        .and_then(|before| Cause::between(before, after));
-    let before = comparison.before.filter(|_| cause.is_some());
-    let (lead, change) = match (comparison.question, &cause) {
-        (Some(question), _) => ("If", question.condition.to_owned()),
-        (None, Some(cause)) => cause.lead(topic),
-        (None, None) => Default::default(),
-    };
-    let finding = |pane: usize| {
-        let lab = &after.labs()[pane];
-        let earlier = before.map(|run| &run.labs()[pane]);
-        match topic {
-            Some(topic) => topic.finding(lab, earlier),
-            None => from_headline(lab, earlier),
+impl Measured<'_> {
+    /// Describes some of the panes, with the worst news first.
+    pub(crate) fn sentence(&self, panes: &[usize]) -> Sentence {
+        let (lead, change) = match (self.comparison.question, &self.cause) {
+            (Some(question), _) => ("If", question.condition.to_owned()),
+            (None, Some(cause)) => cause.lead(self.topic),
+            (None, None) => Default::default(),
+        };
+        let mut clauses = match *panes {
+            [only] => self.clauses(only),
+            _ => panes.iter().flat_map(|pane| self.titled(*pane)).collect(),
+        };
+        clauses.sort_by_key(|clause| clause.rank);
+        if self.is_idle() {
+            // Only the bad news bears repeating.
+            let harms = clauses.iter().filter(|clause| clause.rank == Rank::Harm);
+            clauses.truncate(harms.count().max(1));
         }
-    };
-    let clauses = if let [only] = *described {
-        let Finding { effect, detail } = finding(only);
-        format!("{effect}. {detail}")
-    } else {
-        let clause = |(index, pane): (usize, &usize)| {
-            let start = if index == 0 { "in" } else { "In" };
-            let title = &titles[*pane];
-            let effect = finding(*pane).effect;
-            format!("{start} \u{201c}{title}\u{201d}, {effect}. ")
-        };
-        described.iter().enumerate().map(clause).collect()
-    };
-    let result = if lead.is_empty() {
-        capitalised(&clauses)
-    } else {
-        format!(", {clauses}")
-    };
-    Sentence {
-        lead,
-        change,
-        result: result.trim_end().to_owned(),
-        violation: first_violation(after, described, titles),
-        circumstance: cause.map_or_else(String::new, |cause| cause.circumstance(topic)),
-    }
-}
-
-/// The panes whose settings or commands differ from those before, or else all of them.
-pub(crate) fn affected_panes(comparison: Comparison) -> Vec<usize> {
-    let Comparison { after, before, .. } = comparison;
-    let all: Vec<usize> = (0..after.labs().len()).collect();
-    let Some(before) = before.filter(|before| before.run().seed == after.run().seed) else {
-        return all;
-    };
-    let differs = |pane: &usize| {
-        let commands = |lab: &Lab| -> Vec<_> {
-            let placed = lab.commands().into_iter();
-            placed.map(|command| (command.at, command.text)).collect()
-        };
-        let old = &before.labs()[*pane];
-        let new = &after.labs()[*pane];
-        old.values() != new.values() || commands(old) != commands(new)
-    };
-    let affected: Vec<usize> = all.iter().copied().filter(differs).collect();
-    if affected.is_empty() { all } else { affected }
-}
-
-/// The violation to report. A safety violation takes precedence over a missed deadline, even an
-/// earlier one.
-fn first_violation(outcome: &Outcome, panes: &[usize], titles: &[String]) -> Option<Violation> {
-    let mut violations = Vec::new();
-    for &pane in panes {
-        for report in outcome.labs()[pane].properties() {
-            if let PropertyState::Violated { at } = report.state {
-                violations.push((report.kind != "always", at, pane, report.text));
+        let mut text = String::new();
+        let mut claims = Vec::new();
+        for clause in clauses {
+            let longer = joined(&text, &clause.text);
+            let is_optional = panes.len() == 1 && clause.rank != Rank::Harm && !text.is_empty();
+            if is_optional && longer.chars().count() > RESULT_CHARS_MAX {
+                break;
+            }
+            text = longer;
+            claims.extend(clause.claims);
+        }
+        if self.is_idle() {
+            text += ". This makes no difference here";
+            if let Some(reason) = self.why_idle() {
+                let reason = self.clause(panes[0], &Rank::Detail.says(reason));
+                text = format!("{text}, because {}", reason.text);
+                claims.extend(reason.claims);
             }
         }
+        let result = match lead {
+            "" => capitalised(&text) + ".",
+            _ => format!(", {text}."),
+        };
+        Sentence {
+            lead: lead.to_owned(),
+            change,
+            result,
+            violation: self.violation(panes),
+            claims,
+        }
     }
-    let (_, at, pane, text) = violations.into_iter().min()?;
-    let title = titles.get(pane).filter(|_| panes.len() > 1);
-    Some(Violation {
-        text,
-        at,
-        pane,
-        title: title.cloned().unwrap_or_default(),
-    })
+
+    fn clauses(&self, pane: usize) -> Vec<Clause> {
+        let mut findings = self.topic.findings(&self.runs(pane));
+        // TEMPORARY: delete this with `OldFinding`.
+        if findings.is_empty() {
+            let before = self.comparison.before.map(|run| &run.labs()[pane]);
+            let old = self
+                .topic
+                .finding(&self.comparison.after.labs()[pane], before);
+            findings.push(Rank::Effect.says(old.effect));
+            let detail = old.detail.trim().trim_end_matches('.').to_owned();
+            findings.extend((!detail.is_empty()).then(|| Rank::Detail.says(detail)));
+        }
+        findings.sort_by_key(|finding| finding.rank);
+        let clauses = findings.iter().map(|finding| self.clause(pane, finding));
+        clauses.collect()
+    }
+
+    /// A pane's worst or main finding, under the pane's title.
+    fn titled(&self, pane: usize) -> Option<Clause> {
+        let mut clause = self.clauses(pane).into_iter().next()?;
+        let title = quoted(&self.comparison.titles[pane]);
+        clause.text = format!("in {title}, {}", clause.text);
+        Some(clause)
+    }
+
+    fn clause(&self, pane: usize, finding: &Finding) -> Clause {
+        let mut claims = Vec::new();
+        let text = Template::parse(&finding.template)
+            .and_then(|template| self.fill(&template, pane, &mut claims))
+            .unwrap_or_else(|error| panic!("{:?}: {error}", finding.template));
+        Clause {
+            rank: finding.rank,
+            text,
+            claims,
+        }
+    }
+
+    /// The violation to report. A safety violation takes precedence over a missed deadline, even an
+    /// earlier one.
+    fn violation(&self, panes: &[usize]) -> Option<Violation> {
+        let violations_in = |outcome: &crate::Outcome| {
+            let mut violations = Vec::new();
+            for &pane in panes {
+                for report in outcome.labs()[pane].properties() {
+                    if let PropertyState::Violated { at } = report.state {
+                        violations.push((report.kind != "always", at, pane, report.text));
+                    }
+                }
+            }
+            violations
+        };
+        let violations = violations_in(self.comparison.after);
+        let first @ (_, at, pane, text) = *violations.iter().min()?;
+        let alike = violations
+            .iter()
+            .filter(|other| other.3 == text && panes.len() > 1);
+        let before = self.comparison.before.map(violations_in);
+        Some(Violation {
+            text,
+            at,
+            pane,
+            titles: alike
+                .map(|other| self.comparison.titles[other.2].clone())
+                .collect(),
+            is_as_before: before.is_some_and(|before| before.contains(&first)),
+        })
+    }
 }
 
-/// The finding of a system that has no topic of its own: its headline, and its cost in messages.
-fn from_headline(after: &Lab, before: Option<&Lab>) -> Finding {
-    let end = moment(after.now());
-    let sent = |lab: &Lab| lab.kernel().counts().sent;
-    let messages = counted(sent(after), "message", "messages")
-        + &instead_of(&grouped(sent(after)), before.map(sent).map(grouped));
-    let Some(now) = Headline::of(&after.view()) else {
-        return Finding {
-            effect: format!("the first {end} take {messages}"),
-            detail: String::new(),
-        };
-    };
-    let contrast = match before.and_then(|lab| Headline::of(&lab.view())) {
-        Some(earlier) if !now.is_comparable(&earlier) => format!(" (before: {})", earlier.brief()),
-        earlier => instead_of(&now.figure, earlier.map(|earlier| earlier.figure)),
-    };
-    let detail = if before.is_some_and(|before| before.metrics() == after.metrics()) {
-        "No metric has changed either. Try a larger change, or add a fault for it to act on.".into()
+/// Adds a clause as a new sentence, unless it starts with a digit: the previous sentence may end in
+/// one, and "3. 47 requests" would read as 3.47.
+fn joined(text: &str, clause: &str) -> String {
+    let last_sentence = text.rsplit(". ").next().unwrap_or_default();
+    if text.is_empty() {
+        clause.to_owned()
+    } else if !clause.starts_with(|letter: char| letter.is_ascii_digit()) {
+        format!("{text}. {}", capitalised(clause))
+    } else if last_sentence.contains(", and ") || clause.contains(", and ") {
+        format!("{text}; {clause}")
     } else {
-        format!("That takes {messages}.")
-    };
-    Finding {
-        // Introduce the headline with a colon, which is grammatical whether it is a phrase or a
-        // whole clause.
-        effect: format!("the result after {end} is: {}{contrast}", now.brief()),
-        detail,
+        format!("{text}, and {clause}")
     }
 }

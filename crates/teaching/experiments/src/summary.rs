@@ -1,24 +1,36 @@
-//! Everything that the stage shows of an experiment.
+//! The one result of an experiment, from which the stage, the sentence, the speaker view and the
+//! exports are all made.
 
+use faultline_sim::Time;
 use faultline_view::{Label, View, comparison};
 
-use crate::sentence::{affected_panes, explain_panes};
-use crate::{Comparison, Outcome, Sentence};
+use crate::advice::Advice;
+use crate::measured::Measured;
+use crate::template::Side;
+use crate::{Comparison, Figures, Sentence};
 
 /// The type of [`summarise`], which a page loads on demand.
-pub type Summarise = fn(Comparison) -> Summary;
+pub type Summarise = fn(Comparison) -> (Summary, Advice);
 
-/// A whole run's results, beside those of the run before it.
-#[derive(Debug, PartialEq)]
+/// A run's results over a period, beside those of the run before it.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Summary {
     /// The sentence beneath the stage.
     pub sentence: Sentence,
+    /// The end of the period, which begins with the run.
+    pub end: Time,
+    /// When the reader acted; zero for a change of setting.
+    pub since: Time,
+    /// The setting before the change, such as "with a fanout of 1". It may be empty.
+    pub circumstance: String,
     panes: Vec<PaneSummary>,
 }
 
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 struct PaneSummary {
     results: View,
+    figures: Figures,
+    earlier_figures: Option<Figures>,
     /// The sentence for this pane alone, if the change has affected it and others too.
     sentence: Option<Sentence>,
     /// The named quantities that the mechanism shows at the end of this run, and at the end of the
@@ -26,17 +38,14 @@ struct PaneSummary {
     readings: [Vec<(Label, f64)>; 2],
 }
 
-/// Draws and explains complete outcomes.
-pub fn summarise(comparison: Comparison) -> Summary {
-    let Comparison { after, before, .. } = comparison;
-    let before =
-        before.filter(|before| has_same_panes(before, after) && !before.is_of(after.run()));
-    let comparison = Comparison {
-        before,
-        ..comparison
-    };
-    let affected = affected_panes(comparison);
-    let sentence = explain_panes(comparison, &affected);
+/// Measures, draws and explains complete outcomes. If a setting has made no difference, the
+/// [`Advice`] can go on to look for a run in which it does.
+pub fn summarise(comparison: Comparison) -> (Summary, Advice) {
+    let measured = Measured::of(comparison);
+    let Comparison { after, before, .. } = measured.comparison;
+    let affected = measured.affected_panes();
+    let cause = measured.cause.as_ref();
+    let circumstance = cause.map_or_else(String::new, |cause| cause.circumstance(measured.topic));
     let summarise_pane = |pane: usize| {
         let final_view = after.labs()[pane].view();
         let mut readings = [final_view.mechanism.readings(), Vec::new()];
@@ -50,31 +59,41 @@ pub fn summarise(comparison: Comparison) -> Summary {
         let is_affected = affected.contains(&pane);
         let before = before.filter(|_| is_affected);
         if let Some(earlier) = before.map(|before| before.labs()[pane].view()) {
-            comparison::add_before(&mut results, &earlier, &sentence.circumstance);
+            comparison::add_before(&mut results, &earlier, &circumstance);
             readings[1] = earlier.mechanism.readings();
         }
         let is_one_of_several = is_affected && affected.len() > 1;
         PaneSummary {
             results,
-            sentence: is_one_of_several.then(|| explain_panes(comparison, &[pane])),
+            figures: measured.after[pane].clone(),
+            earlier_figures: measured.before.get(pane).cloned(),
+            sentence: is_one_of_several.then(|| measured.sentence(&[pane])),
             readings,
         }
     };
-    let panes = (0..after.labs().len()).map(summarise_pane).collect();
-    Summary { sentence, panes }
-}
-
-/// Whether both outcomes have the same panes. A fork replaces a lesson's panes with two new ones,
-/// which have no earlier run to be compared with.
-fn has_same_panes(before: &Outcome, after: &Outcome) -> bool {
-    let [old, new] = [before, after].map(|outcome| outcome.run().panes.iter().map(|pane| &pane.id));
-    before.labs().len() == after.labs().len() && old.eq(new)
+    let summary = Summary {
+        sentence: measured.sentence(&affected),
+        end: after.end(),
+        since: cause.map_or(Time::ZERO, |cause| cause.time()),
+        panes: (0..after.labs().len()).map(summarise_pane).collect(),
+        circumstance,
+    };
+    (summary, Advice::on(&measured))
 }
 
 impl Summary {
     /// How many panes it describes.
     pub fn pane_count(&self) -> usize {
         self.panes.len()
+    }
+
+    /// A pane's figures in one of the runs; none if there is no earlier run.
+    pub fn figures(&self, side: Side, pane: usize) -> Option<&Figures> {
+        let pane = self.panes.get(pane)?;
+        match side {
+            Side::Before => pane.earlier_figures.as_ref(),
+            Side::After => Some(&pane.figures),
+        }
     }
 
     /// The sentence for a stage that shows only this pane.

@@ -5,10 +5,10 @@ use faultline_run::Run;
 use faultline_session::Session;
 use faultline_systems::Lab;
 use faultline_view::View;
-use faultline_view::comparison::{self, Headline};
+use faultline_view::comparison::Headline;
 
 use crate::question::Changes;
-use crate::{Comparison, Outcome, Question, explain};
+use crate::{Comparison, Outcome, Question, summarise};
 
 /// An effect has to show on the playground's own seed, and on this share of the others.
 const SEED_SHARE_MIN: f64 = 0.8;
@@ -36,18 +36,17 @@ impl Trial {
             let seed = seed.unwrap_or(run.seed);
             outcome(Run { seed, ..run })
         });
-        let sentence = explain(Comparison {
+        let (summary, _) = summarise(Comparison {
             after: &after,
             before: Some(&before),
             question: None,
             titles: &[],
         });
-        let mut view = after.labs()[0].view();
-        comparison::add_before(&mut view, &before.labs()[0].view(), &sentence.circumstance);
+        let view = summary.results(0, &View::default(), summary.end.as_secs_f64());
         Self {
             before,
             after,
-            sentence: sentence.to_string().replace('\u{a0}', " "),
+            sentence: summary.sentence.to_string().replace('\u{a0}', " "),
             view,
         }
     }

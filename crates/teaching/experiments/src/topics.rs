@@ -1,51 +1,128 @@
-//! The key topics, each of which measures and describes the runs of its own system.
+//! The topics, each of which measures and describes the runs of its own system.
 
 mod balancing;
 mod breaker;
 mod bully;
 mod gossip;
 mod hashing;
+mod headline;
 mod quorums;
 mod rate_limiting;
 mod requests;
 
+use std::borrow::Cow;
+
+use faultline_sim::Time;
 use faultline_systems::{Lab, Value};
 
-use crate::Question;
+use crate::cause::Cause;
+use crate::{Figures, Question};
 
 /// The part of an experiment that is specific to one system.
 pub(crate) trait Topic {
     /// The four or five "What happens if" questions that the playground offers as first
     /// experiments.
-    fn questions(&self) -> &'static [Question];
+    fn questions(&self) -> &'static [Question] {
+        &[]
+    }
 
     /// A phrase for a parameter's value that can follow "with", such as "a fanout of 2" or "1,000
     /// nodes". If this returns `None`, the caller builds one from the parameter's label.
-    fn phrase(&self, param: &str, value: Value) -> Option<String>;
+    fn phrase(&self, _param: &str, _value: Value) -> Option<String> {
+        None
+    }
 
-    /// The word for the nodes that can be added.
+    /// A clause for one of the system's own commands that can follow "when", such as "the server
+    /// fails". The caller knows the faults that every system has.
+    fn event(&self, _command: &[&str]) -> Option<String> {
+        None
+    }
+
+    /// The word for the nodes that have numbers or letters for names.
     fn node_noun(&self) -> &'static str {
         "node"
     }
 
-    /// The result of a run that has reached its end, compared with an earlier one if there is one.
-    fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding;
+    /// Adds whatever the findings need beyond the system's metrics. The reader acted at `since`,
+    /// which is zero for a change of setting.
+    fn measure(&self, _lab: &Lab, _since: Time, _figures: &mut Figures) {}
+
+    /// Everything worth saying of a run. At least one finding must be a harm or an effect.
+    fn findings(&self, _runs: &Runs) -> Vec<Finding> {
+        Vec::new()
+    }
+
+    /// A template for why a parameter has made no difference, if the figures show why. Otherwise
+    /// other settings are tried, to find one with which it does.
+    fn why_idle(&self, _param: &str, _figures: &Figures) -> Option<&'static str> {
+        None
+    }
+
+    /// TEMPORARY: delete this and `OldFinding` once the last topic has `findings`.
+    fn finding(&self, _after: &Lab, _before: Option<&Lab>) -> OldFinding {
+        OldFinding::default()
+    }
 }
 
-/// A run's result in words.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Finding {
-    /// The main effect, as a clause without a capital or a full stop: "the update reaches everyone
-    /// in 7 rounds instead of 13". It follows "With a fanout of 2, " or a pane's title.
+pub(crate) struct OldFinding {
     pub effect: String,
-    /// A whole sentence on what that cost or, if nothing changed, on why not and what else to try.
-    /// It may be empty, and is left out when several panes are described.
     pub detail: String,
 }
 
+/// One pane's figures in both runs. A topic chooses its words from these alone.
+pub(crate) struct Runs<'a> {
+    pub now: &'a Figures,
+    pub before: Option<&'a Figures>,
+    /// The change that leads from one to the other.
+    pub cause: Option<&'a Cause>,
+}
+
+impl Runs<'_> {
+    /// Whether a figure was above zero in the earlier run.
+    pub fn had(&self, name: &str) -> bool {
+        self.before.is_some_and(|before| before.has(name))
+    }
+
+    /// Whether there is an earlier run, in which a figure or a setting reads differently.
+    pub fn differs(&self, name: &str) -> bool {
+        let words = |figures: &Figures| figures.get(name).map(ToString::to_string);
+        self.before
+            .is_some_and(|before| words(before) != words(self.now))
+    }
+}
+
+/// The order of a sentence's clauses. When space is short, the last ones are left out.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub(crate) enum Rank {
+    /// Something failed, was lost or went unanswered. This is never left out.
+    Harm,
+    /// The figure that the system is about.
+    Effect,
+    /// A cost, or a reason for which the figures are evidence.
+    Detail,
+}
+
+/// One clause, without a capital or a full stop, as a [template](crate::template) with no digits of
+/// its own: "the update reaches everyone in {rounds} rounds{instead of rounds}".
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Finding {
+    pub rank: Rank,
+    pub template: Cow<'static, str>,
+}
+
+impl Rank {
+    pub fn says(self, template: impl Into<Cow<'static, str>>) -> Finding {
+        Finding {
+            rank: self,
+            template: template.into(),
+        }
+    }
+}
+
 /// The topic of a system, by its public name.
-pub(crate) fn of(system: &str) -> Option<&'static dyn Topic> {
-    Some(match system {
+pub(crate) fn of(system: &str) -> &'static dyn Topic {
+    match system {
         "service" => &balancing::Balancing,
         "rate-limit" => &rate_limiting::RateLimiting,
         "sharding" => &hashing::Hashing,
@@ -53,6 +130,6 @@ pub(crate) fn of(system: &str) -> Option<&'static dyn Topic> {
         "gossip" => &gossip::Gossip,
         "bully" => &bully::Bully,
         "breaker" => &breaker::Breaker,
-        _ => return None,
-    })
+        _ => &headline::AnySystem,
+    }
 }

@@ -52,3 +52,7 @@ pub(crate) fn instead_of(now: &str, before: Option<String>) -> String {
         Some(before) => format!(" instead of {before}"),
     }
 }
+
+pub(crate) fn quoted(text: &str) -> String {
+    format!("\u{201c}{text}\u{201d}")
+}

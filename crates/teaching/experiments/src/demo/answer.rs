@@ -65,7 +65,7 @@ impl Change<'_> {
 
     /// The main effect, as the system's playground would describe it.
     fn effect(&self, system: &str) -> Option<String> {
-        Some(topics::of(system)?.finding(self.now, None).effect)
+        Some(topics::of(system).finding(self.now, None).effect)
     }
 
     /// Describes the server's share of requests, once a whole window has passed since the move. The

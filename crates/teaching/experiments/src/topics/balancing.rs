@@ -7,7 +7,7 @@ use faultline_systems::text::{counted, grouped};
 use faultline_systems::{Lab, Value};
 
 use super::requests::{Runs, count, requests_at, requests_that, sentence_of};
-use super::{Finding, Topic};
+use super::{OldFinding as Finding, Topic};
 use crate::Question;
 use crate::question::Changes;
 

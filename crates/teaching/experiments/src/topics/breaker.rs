@@ -8,7 +8,7 @@ use faultline_systems::{Lab, Value};
 use faultline_view::chart::number;
 
 use super::requests::{Runs, count, requests_that, sentence_of};
-use super::{Finding, Topic};
+use super::{OldFinding as Finding, Topic};
 use crate::Question;
 use crate::question::Changes;
 

@@ -7,7 +7,7 @@ use faultline_systems::panels::seconds;
 use faultline_systems::text::{counted, grouped};
 use faultline_systems::{Lab, Value};
 
-use super::{Finding, Topic};
+use super::{OldFinding as Finding, Topic};
 use crate::Question;
 use crate::question::Changes;
 use crate::words::{Readings, instead_of};

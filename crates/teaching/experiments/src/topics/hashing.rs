@@ -8,7 +8,7 @@ use faultline_systems::sharding::totals::{Flow, Move, Totals, replication_note};
 use faultline_systems::text::{counted, grouped};
 use faultline_systems::{Lab, Value};
 
-use super::{Finding, Topic};
+use super::{OldFinding as Finding, Topic};
 use crate::Question;
 use crate::question::Changes;
 use crate::words::instead_of;

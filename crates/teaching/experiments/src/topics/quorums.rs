@@ -5,7 +5,7 @@ use faultline_systems::quorum::Summary;
 use faultline_systems::text::{capitalised, counted, grouped, listed};
 use faultline_systems::{Lab, Value};
 
-use super::{Finding, Topic};
+use super::{OldFinding as Finding, Topic};
 use crate::Question;
 use crate::question::Changes;
 use crate::words::{Readings, instead_of};

@@ -72,7 +72,7 @@ pub fn sentence_of(clauses: impl IntoIterator<Item = Option<String>>) -> String 
 pub fn expect_sentences(system: &str, changes: &[crate::question::Changes]) {
     use crate::question::Changes;
 
-    let topic = super::of(system).unwrap();
+    let topic = super::of(system);
     for change in changes {
         let trial = crate::testing::Trial::new(system, Changes::NONE, *change, None);
         println!("{}\n  {}", trial.sentence, trial.headline());
@@ -80,7 +80,7 @@ pub fn expect_sentences(system: &str, changes: &[crate::question::Changes]) {
         let after = trial.after();
         let before = trial.before();
         for (now, earlier) in [(after, Some(before)), (before, Some(after)), (after, None)] {
-            let super::Finding { effect, detail } = topic.finding(now, earlier);
+            let super::OldFinding { effect, detail } = topic.finding(now, earlier);
             let text = format!(" {effect}. {detail}");
             let flaws = ["NaN", " inf ", "  ", " 1 requests", " 1 times", " ,", ".."];
             assert!(!flaws.iter().any(|flaw| text.contains(flaw)), "{text}");

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_experiments::{Comparison, Outcome, Question, Summarise, Summary};
+use faultline_experiments::{Advice, Comparison, Outcome, Question, Summarise, Summary};
 use faultline_session::Session;
 use faultline_sim::Time;
 
@@ -23,6 +23,7 @@ pub(crate) struct Outlook {
     /// The latest complete result, which stays on the stage until the next one is ready.
     summary: Option<Rc<Summary>>,
     freshness: Freshness,
+    advice: Advice,
 }
 
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -54,12 +55,13 @@ impl Outlook {
 
     /// Whether the summary describes the run on the stage.
     pub fn is_current(&self) -> bool {
-        self.summary.is_some() && self.freshness == Freshness::Current
+        self.summary.is_some() && self.freshness == Freshness::Current && self.advice.is_over()
     }
 
     /// Whether there is work for the next frame.
     pub fn is_computing(&self) -> bool {
-        self.freshness != Freshness::Current && self.summarise.is_some()
+        let is_finished = self.freshness == Freshness::Current && self.advice.is_over();
+        !is_finished && self.summarise.is_some()
     }
 
     /// Whether the reader is waiting for the result, because they have changed the run.
@@ -109,6 +111,7 @@ impl Outlook {
     pub fn restart(&mut self) {
         self.after = None;
         self.before = None;
+        self.advice = Advice::default();
         self.freshness = Freshness::Current;
     }
 
@@ -122,6 +125,9 @@ impl Outlook {
         let Some(summarise) = self.summarise.filter(|_| self.is_computing()) else {
             return false;
         };
+        if self.freshness == Freshness::Current {
+            return self.seek_advice(session, has_time);
+        }
         let mut is_first_slice = true;
         for outcome in self.before.iter_mut().chain(&mut self.after) {
             while !outcome.is_complete() {
@@ -140,13 +146,28 @@ impl Outlook {
         } else {
             Vec::new()
         };
-        self.summary = Some(Rc::new(summarise(Comparison {
+        let (summary, advice) = summarise(Comparison {
             after,
             before: self.before.as_ref(),
             question: self.question,
             titles: &titles,
-        })));
+        });
+        self.summary = Some(Rc::new(summary));
+        self.advice = advice;
         true
+    }
+
+    /// Goes on looking for advice, and returns whether the search is over.
+    fn seek_advice(&mut self, session: &Session, has_time: impl Fn() -> bool) -> bool {
+        loop {
+            let found = self.advice.advance(session, EVENTS_PER_SLICE);
+            if let Some((change, summary)) = found.zip(self.summary.as_mut()) {
+                Rc::make_mut(summary).advise(&change);
+            }
+            if self.advice.is_over() || !has_time() {
+                return self.advice.is_over();
+            }
+        }
     }
 
     fn outcomes(&self) -> impl Iterator<Item = &Outcome> {

@@ -1,0 +1,127 @@
+//! Measures both runs of an experiment, once, over the same period.
+
+use faultline_sim::Time;
+use faultline_systems::Lab;
+
+use crate::cause::Cause;
+use crate::template::{Claim, Reference, Side, Template, TemplateError};
+use crate::topics::{self, Runs, Topic};
+use crate::{Figures, Outcome, Question};
+
+/// An experiment: a run, an earlier run, and the period that ends where both do.
+#[derive(Clone, Copy)]
+pub struct Comparison<'a> {
+    /// The run on the stage.
+    pub after: &'a Outcome,
+    /// The run before the reader's change.
+    pub before: Option<&'a Outcome>,
+    /// The question that led from one to the other.
+    pub question: Option<&'a Question>,
+    /// The names of the panes, if there are several.
+    pub titles: &'a [String],
+}
+
+/// An experiment with its figures, before anything is drawn or worded.
+pub(crate) struct Measured<'a> {
+    /// It has an earlier run only if that differs, and has the same panes.
+    pub comparison: Comparison<'a>,
+    pub topic: &'static dyn Topic,
+    pub cause: Option<Cause>,
+    /// Each pane's figures.
+    pub after: Vec<Figures>,
+    /// Those of the earlier run; empty if there is none.
+    pub before: Vec<Figures>,
+}
+
+impl<'a> Measured<'a> {
+    pub fn of(comparison: Comparison<'a>) -> Self {
+        let after = comparison.after;
+        let before = comparison.before.filter(|run| has_same_panes(run, after));
+        let cause = before.and_then(|before| Cause::between(before, after));
+        let before = before.filter(|_| cause.is_some());
+        let since = cause.as_ref().map_or(Time::ZERO, Cause::time);
+        let measure = |outcome: &Outcome| -> Vec<Figures> {
+            let labs = outcome.labs().iter();
+            labs.map(|lab| Figures::of(lab, since)).collect()
+        };
+        Self {
+            comparison: Comparison {
+                before,
+                ..comparison
+            },
+            topic: topics::of(&after.run().system),
+            cause,
+            after: measure(after),
+            before: before.map(measure).unwrap_or_default(),
+        }
+    }
+
+    pub fn runs(&self, pane: usize) -> Runs<'_> {
+        Runs {
+            now: &self.after[pane],
+            before: self.before.get(pane),
+            cause: self.cause.as_ref(),
+        }
+    }
+
+    /// Fills in a template, whose placeholders are about `pane` unless they name another.
+    pub fn fill(
+        &self,
+        template: &Template,
+        pane: usize,
+        claims: &mut Vec<Claim>,
+    ) -> Result<String, TemplateError> {
+        let lookup = |side, reference: &Reference| {
+            let mut panes = self.comparison.after.run().panes.iter();
+            let pane = match reference.pane.as_str() {
+                "" => pane,
+                id => panes.position(|pane| pane.id == id)?,
+            };
+            let run = match side {
+                Side::Before => &self.before,
+                Side::After => &self.after,
+            };
+            Some((pane, run.get(pane)?.get(&reference.name)?))
+        };
+        template.fill(&lookup, claims)
+    }
+
+    /// Whether the change has left every figure of every pane as it was.
+    pub fn is_idle(&self) -> bool {
+        let mut pairs = self.before.iter().zip(&self.after);
+        self.cause.is_some() && pairs.all(|(old, new)| old.measured().eq(new.measured()))
+    }
+
+    /// The topic's reason why the one setting that was changed has made no difference.
+    pub fn why_idle(&self) -> Option<&'static str> {
+        let spec = self.cause.as_ref()?.only_setting()?;
+        self.topic.why_idle(spec.name, &self.after[0])
+    }
+
+    /// The panes whose settings or commands differ from those before, or else all of them.
+    pub fn affected_panes(&self) -> Vec<usize> {
+        let Comparison { after, before, .. } = self.comparison;
+        let all: Vec<usize> = (0..after.labs().len()).collect();
+        let Some(before) = before.filter(|before| before.run().seed == after.run().seed) else {
+            return all;
+        };
+        let differs = |pane: &usize| {
+            let commands = |lab: &Lab| -> Vec<_> {
+                let placed = lab.commands().into_iter();
+                placed.map(|command| (command.at, command.text)).collect()
+            };
+            let old = &before.labs()[*pane];
+            let new = &after.labs()[*pane];
+            old.values() != new.values() || commands(old) != commands(new)
+        };
+        let affected: Vec<usize> = all.iter().copied().filter(differs).collect();
+        if affected.is_empty() { all } else { affected }
+    }
+}
+
+/// Whether both outcomes have the same panes. A fork replaces a lesson's panes with two new ones,
+/// which have no earlier run to be compared with.
+fn has_same_panes(before: &Outcome, after: &Outcome) -> bool {
+    let [old, new] = [before, after].map(|outcome| outcome.run().panes.iter().map(|pane| &pane.id));
+    before.labs().len() == after.labs().len() && old.eq(new)
+}

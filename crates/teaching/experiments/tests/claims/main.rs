@@ -1,0 +1,32 @@
+//! Every claim of a sentence, the headline and the chart agree with the run's trace, for random
+//! settings and faults in each playground. The oracles read only the trace and the settings, and
+//! share no code with the systems' metrics or the topics.
+//!
+//! That finds false claims, but not clumsy ones. To read a sample with its settings:
+//!
+//! ```sh
+//! cargo test -p faultline-experiments --test claims -- --nocapture gossip
+//! ```
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod check;
+mod draw;
+mod oracles;
+mod trace;
+
+macro_rules! test_each {
+    ($($system:ident)*) => {
+        $(
+            #[test]
+            fn $system() {
+                draw::assert_true_claims(&faultline_systems::$system::INFO, |_| {});
+            }
+        )*
+    };
+}
+
+test_each! {
+    service rate_limit sharding gossip bully quorum breaker registry stampede raft canary rpc
+    transactions kv
+}

@@ -1,0 +1,58 @@
+//! Works out a run's figures again from its trace, with one module for each topic.
+
+use std::collections::BTreeMap;
+
+use faultline_systems::{Lab, MetricValue};
+use faultline_view::comparison::Headline;
+
+use crate::trace::Trace;
+
+/// What a trace says.
+#[derive(Default)]
+pub struct Facts {
+    /// Each figure, with the fraction by which a measurement may miss it.
+    pub figures: BTreeMap<String, (MetricValue, f64)>,
+    /// The figure that the headline's large number must be.
+    pub headline: Option<String>,
+    /// Where lines of the first chart must end, by their labels.
+    pub last_points: Vec<(String, f64)>,
+}
+
+impl Facts {
+    pub fn add(&mut self, name: &str, value: impl Into<MetricValue>) {
+        self.add_within(name, value, 1e-6);
+    }
+
+    /// Adds a figure that the system only estimates, as a histogram does a percentile.
+    pub fn add_within(&mut self, name: &str, value: impl Into<MetricValue>, tolerance: f64) {
+        self.figures
+            .insert(name.to_owned(), (value.into(), tolerance));
+    }
+}
+
+/// The facts of a trace, which `lab` has just played.
+pub fn facts(trace: &Trace, lab: &Lab) -> Facts {
+    let mut facts = Facts::default();
+    facts.add("messages_sent", trace.of_kind("sent").count());
+    #[expect(
+        clippy::match_single_binding,
+        reason = "TEMPORARY: each topic adds its arm"
+    )]
+    match lab.info().name {
+        _ => replayed(lab, &mut facts),
+    }
+    facts
+}
+
+/// The facts of a system without a topic, whose sentence only repeats what the system says of
+/// itself. They come from a separate replay, which at least pins the run and the period.
+fn replayed(lab: &Lab, facts: &mut Facts) {
+    for (name, value) in lab.metrics() {
+        if !facts.figures.contains_key(&*name) {
+            facts.add(&name, value);
+        }
+    }
+    if let Some(headline) = Headline::of(&lab.view()) {
+        facts.add("headline", headline.brief().as_str());
+    }
+}

@@ -14,7 +14,7 @@ const KEPT = OURS + VERSION;
 // A cache's entry that says "whole" or "opened".
 const EXTENT = "?extent";
 const NOT_KEPT =
-  "This page is not on this device, and there is no network. To keep every page, choose Use offline on the home page.";
+  "This page is not on this device, and there is no network. To keep every page, choose Use offline in the menu.";
 const FOLDER = /^[0-9a-f]{12}\//;
 const PATHS = new Map(Object.keys(FILES).map((path) => [placeOf(path), path]));
 
@@ -108,23 +108,30 @@ async function fillCache() {
   const cache = await caches.open(KEPT);
   const [kept, earlier] = await Promise.all([copiesIn([KEPT]), otherVersions().then(copiesIn)]);
   const isWhole = await inheritExtent();
-  const add = async (place) => {
+  const add = async (place, obtain = download) => {
     const path = PATHS.get(place);
     if (!path || kept.has(place)) return;
-    const copy = await unchanged(earlier.get(place) ?? [], path).catch(() => undefined);
-    await cache.put(path, copy ?? (await download(path)));
+    const copy = (await unchanged(earlier.get(place) ?? [], path).catch(() => undefined)) ?? (await obtain(path));
+    if (!copy) return;
+    await cache.put(path, copy);
     kept.set(place, []);
   };
   const used = new Set([...opened, ...kept.keys(), ...earlier.keys()].filter((place) => place !== EXTENT));
-  // A reader who pays for every byte gets what they asked for and no more.
+  // A reader who pays for every byte gets no download that they did not ask for. But the page cannot
+  // report what its workers loaded before this one took control, so look in the browser's cache.
   const isThrifty = navigator.connection?.saveData;
+  const obtain = isThrifty ? fromBrowserCache : download;
   for (const place of used) await add(place);
-  if (used.size > 0 && !isThrifty) {
+  if (used.size > 0) {
     const read = async (place) => {
       await add(place);
       return (PATHS.has(place) && (await (await cache.match(PATHS.get(place))).json())) || {};
     };
-    for (const place of companions(used, await read("course/titles.json"), await read("parts.json"))) await add(place);
+    for (const place of companions(used, await read("course/titles.json"), await read("parts.json"))) await add(place, obtain);
+  }
+  // Such a reader may have played a recording, without the engine that it stands in for.
+  if (isThrifty && kept.has("code/worker.js")) {
+    for (const place of PATHS.keys()) if (place.startsWith("code/tapes/")) await add(place, obtain);
   }
   if (isWhole) for (const place of PATHS.keys()) if (!EDITOR.test(place)) await add(place);
 }
@@ -165,6 +172,11 @@ async function download(path) {
     if (copy) return copy;
   }
   throw new Error(`the server no longer has this version of ${path}`);
+}
+
+async function fromBrowserCache(path) {
+  const response = await fetch(path, { cache: "only-if-cached", mode: "same-origin" }).catch(() => undefined);
+  return response?.ok ? checked(response, await response.arrayBuffer(), path) : undefined;
 }
 
 /** A response with this body, if that is the file's content. */

@@ -41,7 +41,19 @@ pub fn link(entry: Entry) -> El {
     el("a").set("href", entry.address).text(entry.label)
 }
 
-/// Matches [`faultline_sharing::menu::html`], which writes the static pages' menu.
+/// The button for the dialog of `static/shared/offline.js`, which `static/page/start.js` loads.
+pub fn offline_button(id: &'static str) -> El {
+    button_of("", "Use offline")
+        .id(id)
+        .on_click(Callback::from(|_| {
+            // The dialog can then give the focus back to the menu's button, which stays in view.
+            close_menu();
+            dom::announce("offline-dialog");
+        }))
+}
+
+/// Matches [`faultline_sharing::menu::html`], which writes the static pages' menu, and adds *Use
+/// offline* for a phone, whose footer is a long way down.
 fn menu(site: &Site, current: Option<Entry>) -> El {
     let item = |entry| {
         let link = link(entry)
@@ -63,6 +75,7 @@ fn menu(site: &Site, current: Option<Entry>) -> El {
         .id(LINKS_ID)
         .flag("popover", true)
         .children(ENTRIES.map(item))
+        .child(el("li").child(offline_button("menu-offline")))
         .child(el("li").child(theme));
     el("nav")
         .class("site-menu")

@@ -75,6 +75,8 @@ pub struct Site {
     pub letter_keys: bool,
     /// Switches single-letter hot-keys on or off.
     pub on_letter_keys: Callback<()>,
+    /// Whether this browser has the figures of a live lab to download.
+    pub has_kept_labs: bool,
     /// Shows a notice above the page.
     pub on_notice: Callback<String>,
     /// Shows a notice that lasts only until the reader leaves the open run.
@@ -109,6 +111,7 @@ pub struct App {
     /// Whether the page is being printed, which forces the light theme.
     printing: bool,
     letter_keys: LetterKeys,
+    has_kept_labs: bool,
     progress: Rc<Progress>,
     notices: Vec<Notice>,
     /// The home page's renderer, once it has loaded; `None` while it is not needed.
@@ -167,7 +170,7 @@ pub enum Msg {
     Present(bool),
     /// Letter keys are switched on or off.
     LetterKeys,
-    /// The storage has changed: by another tab, a restored backup or recovery.
+    /// The storage has changed: by another tab, a live lab, a restored backup or recovery.
     Storage,
     /// A warning about the storage has become true or false.
     StorageWarning(Warning),
@@ -250,6 +253,7 @@ impl Component for App {
             device_dark,
             printing: false,
             letter_keys: storage::read(LetterKeys::KEY, LetterKeys::parse),
+            has_kept_labs: storage::has_kept_labs(),
             progress: Rc::new(stored_progress()),
             notices: Vec::new(),
             course: None,
@@ -316,6 +320,7 @@ impl Component for App {
             }
             Msg::Storage => {
                 self.progress = Rc::new(stored_progress());
+                self.has_kept_labs = storage::has_kept_labs();
                 self.letter_keys = storage::read(LetterKeys::KEY, LetterKeys::parse);
                 if self.choice_before_presenting.is_none() {
                     self.choice = storage::read(theme::KEY, Choice::parse);
@@ -391,6 +396,7 @@ impl Component for App {
             on_all_progress: link.callback(Msg::AllProgress),
             letter_keys: self.letter_keys == LetterKeys::On,
             on_letter_keys: link.callback(|()| Msg::LetterKeys),
+            has_kept_labs: self.has_kept_labs,
             on_notice: link.callback(Msg::Notice),
             on_run_notice: link.callback(Msg::RunNotice),
             handover: Rc::clone(&self.handover),

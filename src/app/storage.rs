@@ -81,6 +81,12 @@ pub(crate) fn measured(key: &str) -> Measured<'static> {
     Measured::read(&Local, key, version.unwrap_or_default())
 }
 
+/// Whether `static/live/lab/archive.js` has kept the figures of any live lab.
+pub fn has_kept_labs() -> bool {
+    let keys = Local.keys();
+    keys.iter().any(|key| key.starts_with("faultline-labs.v1."))
+}
+
 /// Warns the learner if a save failed.
 pub fn report(saved: Result<(), Full>) {
     if saved.is_err() {

@@ -7,7 +7,6 @@ mod home;
 mod live_demo;
 pub(crate) mod loaded;
 mod node_test;
-mod offline;
 mod paths;
 mod results;
 pub(crate) mod review;
@@ -26,7 +25,7 @@ use yew::prelude::*;
 use crate::app::Site;
 use crate::app::dialog::Dialog;
 use crate::app::el::{El, button_of, el};
-use crate::app::header::header;
+use crate::app::header::{header, offline_button};
 use crate::app::outline;
 use crate::app::part::Part;
 use crate::content::{self, LessonEntry, LoadFailed};
@@ -176,7 +175,7 @@ fn Footer(props: &Props) -> Html {
         ))
         .child(lesson_page::menu::glossary().id("glossary-link"))
         .child(notices_link())
-        .child(html! { <offline::OfflineButton /> })
+        .child(offline_button("use-offline").class("plain"))
         .child(
             button_of("plain", "Your progress and backup")
                 .id("your-progress")

@@ -10,8 +10,9 @@ use super::paper::Paper;
 use super::playground::Playground;
 use super::view::PageView;
 use super::{Msg, menu};
+use crate::app::dom;
 use crate::app::el::{El, button_of, el};
-use crate::app::header::home_link;
+use crate::app::header::{home_link, offline_button};
 use crate::app::part::Part;
 use crate::hash_page;
 use crate::workspace::keys::Press;
@@ -201,6 +202,7 @@ impl PageView<'_> {
                     self.link
                         .callback(|_| Message::ShowModal(Some(Modal::Backup))),
                 ),
+            offline_button("more-offline"),
         ];
         let voting = self.state.voting();
         let has_votes = voting.is_some_and(|voting| voting.cue(self.state).has_results);
@@ -214,7 +216,13 @@ impl PageView<'_> {
             ),
         ];
         let votes = votes.into_iter().filter(|_| has_votes);
-        menu::group("This browser", items.into_iter().chain(votes))
+        // static/page/start.js loads the dialog.
+        let labs = site.has_kept_labs.then(|| {
+            button_of("", "Figures from labs\u{2026}")
+                .id("more-labs")
+                .on_click(Callback::from(|_| dom::announce("labs-dialog")))
+        });
+        menu::group("This browser", items.into_iter().chain(votes).chain(labs))
     }
 
     /// The bar above the sentence, while two runs are compared, that chooses which of them the

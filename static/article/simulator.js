@@ -1,7 +1,5 @@
 // Loads the page's program, and asks it for the frames of figures; see src/figures.rs.
 
-import { savesData } from "./dom.js";
-
 /**
  * @typedef {object} Request
  * @property {string} lesson
@@ -62,7 +60,7 @@ async function load() {
 /** On the same terms as page/start.js. */
 function keepOffline() {
   const isPublished = document.querySelector("meta[name=version]")?.getAttribute("content");
-  if (!isPublished || savesData || window.top !== window) return;
+  if (!isPublished || window.top !== window || !navigator.serviceWorker) return;
   import(address("shared/offline.js"))
     .then(({ keepOpened }) => keepOpened())
     .catch((error) => console.info("Not kept:", error));

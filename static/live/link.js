@@ -1,9 +1,12 @@
 // The lesson's end of a live room. The room runs in a frame, which outlives each lesson and has a
 // security policy of its own; the dialog around it only decides whether it can be seen.
 
+/** @import { Figures } from "./lab/types.js" */
 /** @import { Status } from "./types.js" */
 
 import { make } from "../shared/dom.js";
+import { announceChange, ownArchive } from "./lab/kept.js";
+import { askPage } from "./lab/page.js";
 import { serveLabView } from "./lab/projector.js";
 
 const frame = make("iframe", { id: "live-room", title: "Live room", src: new URL("host.html", import.meta.url).href });
@@ -14,6 +17,24 @@ frame.style.cssText = "display: block; border: 0; width: 100%; height: 28rem; ma
 let isHosting = false;
 /** @type {object | null} What the lesson showed while there was no room to tell. */
 let unsent = null;
+/** @type {ReturnType<typeof ownArchive> | undefined} */
+let archive;
+
+/** @param {object} command */
+const tellRoom = (command) => frame.contentWindow?.postMessage(command, location.origin);
+
+/** Returns whether the figures were kept. @param {Figures} figures */
+async function keepFigures(figures) {
+  try {
+    archive ??= ownArchive();
+    const before = archive.labs().length;
+    await archive.keep(figures, (lesson) => askPage("outline", { lesson }));
+    if (archive.labs().length !== before) announceChange();
+    return true;
+  } catch {
+    return false;
+  }
+}
 
 /** Gives the frame the lesson's colours and size of type, and the keyboard. */
 function present() {
@@ -34,6 +55,7 @@ export function attach(onStatus) {
     if (source !== frame.contentWindow || origin !== location.origin) return;
     if (data.close) dialog.close();
     if (data.height) frame.style.height = `${data.height + 1}px`;
+    if (data.figures) keepFigures(data.figures).then((isKept) => tellRoom({ type: "kept", isKept }));
     if (!data.status) return;
     isHosting = data.status.room !== null;
     onStatus(data.status);
@@ -57,5 +79,5 @@ export function send(message) {
     return present();
   }
   unsent = isHosting ? null : command;
-  if (isHosting) frame.contentWindow?.postMessage(command, location.origin);
+  if (isHosting) tellRoom(command);
 }

@@ -77,9 +77,21 @@ function fail(reason) {
 
 window.addEventListener("unloaded", () => beginAgain().catch(() => {})); // Then it says so itself.
 
-const loadOffline = () => import(new URL("shared/offline.js", site));
-// The home page's dialog needs <offline-copy>.
-window.addEventListener("offline-dialog", () => loadOffline().catch(() => {}));
+// Says that a script is missing, which may be because the site has a newer version.
+function warn(textContent) {
+  document.getElementById("unloaded")?.remove();
+  document.body.prepend(Object.assign(document.createElement("p"), { id: "unloaded", className: "notice", role: "alert", textContent }));
+  window.dispatchEvent(new Event("unloaded"));
+}
+
+// The menus' dialogs that are scripts of their own.
+for (const [event, script, show] of [
+  ["offline-dialog", "shared/offline.js", "showOffline"],
+  ["labs-dialog", "live/lab/kept.js", "showKeptLabs"],
+]) {
+  const refuse = () => warn("That part of the page did not load. Check your connection, and reload the page.");
+  window.addEventListener(event, () => import(new URL(script, site)).then((module) => module[show](), refuse));
+}
 
 // Keeps what is opened on the device, and says when there is a new version of the site.
 async function keep() {
@@ -91,7 +103,7 @@ async function keep() {
     if (kept) location.reload();
     kept = worker.controller;
   });
-  const registration = await (await loadOffline()).keepOpened();
+  const registration = await (await import(new URL("shared/offline.js", site))).keepOpened();
   const tell = () => {
     if (registration.waiting && kept) window.dispatchEvent(new Event("new-version"));
   };
@@ -198,17 +210,13 @@ try {
 async function resumeLab() {
   if (!sessionStorage.getItem("faultline-room-lab-tab")) return;
   await import(new URL("live/lab/student.js", site)).catch(() => {
-    const textContent = "The lab did not load, so nothing is sent. Reload the page to try again.";
-    document.body.prepend(Object.assign(document.createElement("p"), { className: "notice", role: "alert", textContent }));
-    window.dispatchEvent(new Event("unloaded"));
+    warn("The lab did not load, so nothing is sent. Reload the page to try again.");
   });
 }
 if (window.top === window) resumeLab().catch(() => {}); // The lesson works without it.
 
-// Other people's pages that show a lesson, and readers who pay for every byte, get what they
-// asked for and no more. Nor does a site keep itself while one works on it.
-const wanted = window.top === window && !navigator.connection?.saveData;
-if (published && wanted && navigator.serviceWorker) {
+// A site does not keep itself inside other people's pages, nor while one works on it.
+if (published && window.top === window && navigator.serviceWorker) {
   // Where it is refused, the page works all the same, with a network.
   const start = () => keep().catch((error) => console.info("Not kept:", error));
   // The page comes up first.

@@ -1,12 +1,15 @@
-// The page's side of the offline copy, which static/sw.js keeps, and the <offline-copy> element with
-// which a reader asks for the whole course.
+// The page's side of the offline copy, which static/sw.js keeps, and the dialog in which a reader
+// asks for the whole course.
 
+import { showDialog } from "./dialog.js";
 import { make } from "./dom.js";
 
 /** @typedef {{ bytes: number, missingBytes: number, isReady: boolean, isWanted: boolean, hasFailed: boolean }} Status */
 
 const STATUS_EVERY_MS = 500;
 const KEEP_WHOLE = "Keep the whole course on this device";
+const ABOUT = "Lessons that you have opened stay on this device, and work without a network. Before a journey, you can download all the others too.";
+const ABOUT_THRIFTY = "The steps that you have opened stay on this device. Your browser asks to save data, so the rest is downloaded only if you ask.";
 const UNAVAILABLE =
   "This page cannot be kept. That needs a published site at an https address, and a window that is not private.";
 
@@ -101,3 +104,10 @@ class OfflineCopy extends HTMLElement {
 }
 
 customElements.define("offline-copy", OfflineCopy);
+
+export function showOffline() {
+  // A double click can ask twice while this script loads.
+  if (document.getElementById("offline-dialog")) return;
+  const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
+  showDialog("offline", "Use offline", make("p", {}, connection?.saveData ? ABOUT_THRIFTY : ABOUT), new OfflineCopy());
+}

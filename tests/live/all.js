@@ -1,6 +1,7 @@
 // The live room's scripts, without a browser or a broker: `node tests/live/all.js`.
 
 import "./invitation.js";
+import "./lab-archive.js";
 import "./lab.js";
 import "./leaving.js";
 import "./member-state.js";

@@ -12,7 +12,7 @@ const TITLES = { "01-plain": ["", ["bully"], null], "02-edited": ["", ["raft"], 
 const PARTS = { bully: ["bully", "chunk_1"], raft: ["raft"], goals: ["goals"], code_tools: ["code_tools"], editor: ["editor"] };
 const FOR_ANY_LESSON = ["./", "app.js", "course/titles.json", "goals.bin", "parts.json"];
 const FOR_PLAIN = ["bully.bin", "chunk_1.bin", "course/01-plain.bin", "course/01-plain.goals.bin"];
-const FOR_CODE = ["code/engine_bg.wasm", "code_tools.bin", "course/03-code.bin", "raft.bin"];
+const FOR_CODE = ["code/engine_bg.wasm", "code/worker.js", "code_tools.bin", "course/03-code.bin", "raft.bin"];
 
 /** @type {(folder: string) => Files} */
 function course(folder) {
@@ -55,6 +55,22 @@ test("an opened lesson is kept with all that its later steps need, and no other 
   assert.deepEqual(placesIn(caches, "old"), [...FOR_ANY_LESSON, ...FOR_PLAIN].sort());
   assert.equal(await first.request(`${OLD}/course/03-code.bin`), "course/03-code.bin");
   assert.deepEqual(placesIn(caches, "old"), [...FOR_ANY_LESSON, ...FOR_PLAIN, ...FOR_CODE].sort());
+});
+
+test("a browser that saves data keeps what it has loaded, and gets the rest only on request", async () => {
+  const loaded = ["app.js", "code/tapes/1.bin", "code/worker.js", "course/03-code.bin", "course/titles.json"];
+  const inBrowserCache = ["./", ...loaded.map((place) => `${OLD}/${place}`)];
+  /** @type {[Caches, string[]]} */
+  const [caches, downloads] = [{}, []];
+  const first = worker("old", course(OLD), caches, (path) => void downloads.push(path), { saveData: true, inBrowserCache });
+  await first.install();
+  await first.tell({ opened: [address("./"), address(`${OLD}/course/03-code.bin`)] });
+  assert.deepEqual(placesIn(caches, "old"), ["./", ...loaded, "parts.json"]);
+  assert.deepEqual(downloads, [`${OLD}/parts.json`]);
+  await first.request(`${OLD}/course/01-plain.bin`);
+  assert.deepEqual(placesIn(caches, "old").filter((place) => FOR_PLAIN.includes(place)), ["course/01-plain.bin"]);
+  await first.tell("keep-whole");
+  assertWhole(caches, "old");
 });
 
 test("a new version keeps as much as the last, even if an article was opened", async () => {

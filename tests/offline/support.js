@@ -40,8 +40,9 @@ export function kept(files) {
  * @param {Files} files
  * @param {Caches} caches As in a browser, a deleted cache still takes files from whoever has it open.
  * @param {(path: string) => Promise<void> | void} onDownload The download waits for it.
+ * @param {{ saveData?: boolean, inBrowserCache?: string[] }} device
  */
-export function worker(version, files, caches, onDownload) {
+export function worker(version, files, caches, onDownload, { saveData = false, inBrowserCache = [] } = {}) {
   const hashes = Object.entries(files).map(([path, content]) => {
     return [path, [`sha256-${createHash("sha256").update(content).digest("base64")}`, content.length]];
   });
@@ -66,7 +67,7 @@ export function worker(version, files, caches, onDownload) {
     btoa,
     addEventListener: (/** @type {string} */ name, /** @type {() => void} */ listener) => (listeners[name] = listener),
     crypto: webcrypto,
-    navigator: {},
+    navigator: { connection: { saveData } },
     registration,
     clients: { claim() {} },
     caches: {
@@ -75,8 +76,10 @@ export function worker(version, files, caches, onDownload) {
       open: async (/** @type {string} */ name) => opened((caches[name] ??= new Map())),
       delete: async (/** @type {string} */ name) => delete caches[name],
     },
-    fetch: async (/** @type {string} */ path) => {
-      await onDownload(path);
+    fetch: async (/** @type {string} */ path, { cache = "default" } = {}) => {
+      const isCached = inBrowserCache.includes(path) && ["force-cache", "only-if-cached"].includes(cache);
+      if (!isCached && cache === "only-if-cached") throw new TypeError("Failed to fetch");
+      if (!isCached) await onDownload(path);
       const content = files[path] ?? files[path.slice(SCOPE.length)];
       return new Response(content, { status: content === undefined ? 404 : 200 });
     },

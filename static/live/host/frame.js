@@ -137,6 +137,7 @@ async function runWorker(plan) {
     started.onerror = () => resolve({ failure: "The live room has stopped. Check your connection, and reload the page." });
     started.onmessage = ({ data }) => {
       if (data.awaitsBuild) return showWaiting();
+      if (data.figures) return tellLesson(data);
       if (!data.room) return resolve(data);
       const room = { ...(description ??= describe(data.room, qr?.renderSVG)), ...data.overview };
       if (!panel) {

@@ -8,7 +8,7 @@ import { counted } from "../../shared/words.js";
 
 const ENDING =
   "Ending the room disconnects everyone and deletes their ballots and reports. " +
-  "The totals of the votes are kept. If you want a lab’s figures, first download them from the lab view.";
+  "The totals of the votes and the labs are kept, and you can download them from a lesson’s menu.";
 
 /**
  * @param {RoomStatus} room

@@ -3,6 +3,7 @@
 // It is sent `start`, with a plan or to resume, then the state machine's commands, and `end`. It
 // replies with `{ room, overview }` on every change, and at last with `{ failure }` or `{}`. While
 // a development server is still building the state machine, it says `{ awaitsBuild: true }`.
+// During a lab it also sends `{ figures }` for the lesson to keep, which answers with `kept`.
 
 /** @import { HostedRoom, Plan } from "../types.js" */
 
@@ -11,8 +12,11 @@ import { fingerprint, newHostKeys, roomSecrets } from "../crypto.js";
 import { typedForm } from "../invitation.js";
 import { answerLabViews } from "../remote.js";
 import { transportTo } from "../transport.js";
+import { FigureFeed } from "./figure-feed.js";
 import { Server } from "./server.js";
 import { claim, erase, save } from "./store.js";
+
+const FIGURES_EVERY_MS = 1_000;
 
 async function loadMachine() {
   await untilBuilt("The live room", () => postMessage({ awaitsBuild: true })).catch((reason) => {
@@ -49,21 +53,30 @@ async function start(plan) {
   const [secrets, connect] = await Promise.all([roomSecrets(code), transportTo(broker)]);
   const onChange = (/** @type {object} */ overview) => postMessage({ room: { code, broker, site }, overview });
   const server = new Server({ room, secrets, machine, connect, save, onChange });
+  const lab = () => JSON.parse(machine.lab(Date.now()));
+  const feed = new FigureFeed(lab, (totals) => postMessage({ figures: { code, lab: totals } }));
+  setInterval(() => feed.flush(), FIGURES_EVERY_MS);
   answerLabViews((command) => {
-    if (command) server.apply({ type: "lab", command });
+    if (command) {
+      // The command may end the lab.
+      feed.flush();
+      server.apply({ type: "lab", command });
+    }
     const { present, connected, problem } = server.overview;
-    return { code: typedForm(room), present, connected, problem, lab: JSON.parse(machine.lab(Date.now())) };
+    return { code: typedForm(room), present, connected, problem: problem ?? feed.problem, lab: lab() };
   });
-  return server;
+  return { server, feed };
 }
 
-/** @type {Promise<Server>} */
+/** @type {ReturnType<typeof start>} */
 let starting;
 
 onmessage = async ({ data }) => {
   try {
-    const server = await (starting ??= start(data.plan));
-    if (data.type === "end") {
+    const { server, feed } = await (starting ??= start(data.plan));
+    if (data.type === "kept") feed.confirm(data.isKept);
+    else if (data.type === "end") {
+      feed.flush();
       await Promise.all([server.end(), erase()]);
       postMessage({});
     } else if (data.type !== "start") server.apply(data);

@@ -23,6 +23,6 @@ export function terms(host) {
     make("p", {}, "Sharing your progress shows your instructor where the class is stuck. This is what is sent:"),
     make("ul", {}, ...SHARED.map((item) => make("li", {}, item))),
     route(host),
-    make("p", {}, make("b", {}, "Your name and your code are never sent."), " You can stop at any time, which deletes what you have shared."),
+    make("p", {}, make("b", {}, "Your name and your code are never sent."), " You can stop at any time, which deletes what you have shared. After the lab, your instructor keeps only the class’s totals."),
   );
 }

@@ -1,7 +1,8 @@
 // What the lab's screens have in common.
 
 import { button } from "../../shared/button.js";
-import { make, present } from "../../shared/dom.js";
+import { showDialog } from "../../shared/dialog.js";
+import { make } from "../../shared/dom.js";
 
 /** @import { Child } from "../../shared/dom.js" */
 
@@ -30,12 +31,7 @@ export const mainButton = (id, label, onclick) => Object.assign(button(id, label
 /** Opens a dialog in the place of any other of the lab's. @param {string} title @param {Child[]} children */
 export function openDialog(title, ...children) {
   closeDialog();
-  const head = make("div.dialog-head", {}, make("h2", { id: "lab-dialog-title" }, title), button("lab-close", "Close", closeDialog));
-  const dialog = make("dialog", { id: "lab-dialog", "aria-labelledby": "lab-dialog-title" }, head, ...present(children));
-  dialog.addEventListener("close", () => dialog.remove());
-  document.body.append(dialog);
-  dialog.showModal();
-  return dialog;
+  return showDialog("lab", title, ...children);
 }
 
 export function closeDialog() {

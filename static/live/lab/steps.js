@@ -4,12 +4,12 @@ import { make } from "../../shared/dom.js";
 import { isSamePlace } from "./record.js";
 import { busiest, remarks, students } from "./words.js";
 
-/** @import { LabView, Outline, OutlineRow, Row } from "./types.js" */
+/** @import { LabView, Outline, OutlineRow, Row, Totals } from "./types.js" */
 /** @import { Outlines } from "./words.js" */
 
 const PREFIXES = { step: "", ending: "", goal: "Goal: ", exercise: "Exercise: ", challenge: "Challenge: " };
 
-/** The lab's own lesson comes first. @param {LabView} lab */
+/** The lab's own lesson comes first. @param {Totals} lab */
 export const lessonsOf = (lab) => [...new Set([lab.assignment.lesson, ...lab.rows.map((row) => row.place.lesson)])];
 
 /** @param {LabView} lab @param {Outlines} outlines */

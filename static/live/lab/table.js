@@ -3,7 +3,7 @@
 import { isSamePlace } from "./record.js";
 import { lessonsOf } from "./steps.js";
 
-/** @import { LabView } from "./types.js" */
+/** @import { Totals } from "./types.js" */
 /** @import { Outlines } from "./words.js" */
 
 const COLUMNS =
@@ -21,7 +21,7 @@ function field(value = "") {
 }
 
 /**
- * @param {LabView} lab
+ * @param {Totals} lab
  * @param {Outlines} outlines
  * @param {Date} now
  */

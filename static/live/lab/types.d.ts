@@ -83,4 +83,15 @@ export type Row = {
 
 export type Waiting = Request & { minutes: number; place: Place | null; isAbsent: boolean };
 
-export type LabView = { assignment: { lesson: string; title: string }; sharing: number; rows: Row[]; requests: Waiting[] };
+export type Assignment = { lesson: string; title: string };
+
+/** A lab without its desk numbers and runs. */
+export type Totals = { number: number; assignment: Assignment; rows: Row[] };
+
+export type LabView = Totals & { sharing: number; requests: Waiting[] };
+
+/** A lab's totals, and the code of its room. */
+export type Figures = { code: string; lab: Totals };
+
+/** A stored format: a change needs a new key in archive.js. `savedAt` is in milliseconds. */
+export type KeptLab = { lesson: string; title: string; savedAt: number; csv: string };

@@ -4,6 +4,8 @@
 import { button } from "../../shared/button.js";
 import { make } from "../../shared/dom.js";
 import { askLab } from "../remote.js";
+import { Archive } from "./archive.js";
+import { keptList, saveCsv } from "./kept.js";
 import { askLesson } from "./lesson-window.js";
 import { closeDialog, mainButton, openDialog, reasonOf, redraw } from "./parts.js";
 import { showReplay } from "./replay.js";
@@ -17,8 +19,6 @@ import { headline, nounOf, students } from "./words.js";
 /** @import { Outlines } from "./words.js" */
 
 const REFRESH_MS = 1_000;
-/** How long the browser has to begin a download. */
-const DOWNLOAD_MS = 60_000;
 const MAY_SLEEP = " Keep this computer awake: this browser cannot.";
 
 const part = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -26,6 +26,7 @@ const part = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.
 /** Only the path is taken from the address, so that no link can have another site framed here. */
 const site = new URL(location.origin);
 site.pathname = new URL(new URLSearchParams(location.search).get("site") ?? "../..", location.href).pathname;
+const archive = new Archive(localStorage, site.pathname);
 
 /** The titles of the course's lessons, by slug. @type {Map<string, string>} */
 const titles = new Map();
@@ -91,21 +92,13 @@ async function download() {
   const lab = (await askLab())?.lab;
   if (!lab) throw new Error("No lab is running.");
   await loadOutlines(lab);
-  // Without the byte-order mark, Excel garbles quotation marks.
-  const file = new Blob(["\ufeff", labCsv(lab, outlines, new Date())], { type: "text/csv" });
-  const href = URL.createObjectURL(file);
-  make("a", { href, download: `faultline-lab-${lab.assignment.lesson}.csv` }).click();
-  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+  saveCsv(lab.assignment.lesson, labCsv(lab, outlines, new Date()));
 }
 
-/** @param {string} id */
-const downloadButton = (id) => button(id, "Download the figures", () => attempt(download));
-
 function confirmEnd() {
-  const words = "This deletes the class’s progress, the queue and the runs. The room stays open, and students keep their own work.";
+  const words = "This deletes the queue, the runs and each student’s report, and keeps the class’s totals. The room stays open, and students keep their own work.";
   const end = mainButton("end-confirm", "End the lab", () => command({ type: "end" }));
-  const actions = make("div.row", {}, downloadButton("end-csv"), end);
-  openDialog("End the lab?", make("p", {}, words), actions);
+  openDialog("End the lab?", make("p", {}, words), end);
 }
 
 /** @param {LabView} lab */
@@ -124,15 +117,21 @@ function drawLab(lab) {
     part("controls"),
     links.projected !== null && mainButton("stop", "Stop projecting", () => attempt(() => askLesson("stop"))),
     button(`change-${lesson}`, "Change the lesson", change),
-    downloadButton("csv"),
+    button("csv", "Download the figures", () => attempt(download)),
     button("end", "End the lab", confirmEnd),
   );
+}
+
+function drawKeptLabs() {
+  const list = keptList(archive, drawKeptLabs);
+  redraw(part("requests"), list && make("h2", {}, "Figures from earlier labs"), list);
 }
 
 /** @param {string} heading @param {string} words @param {Node} [control] */
 function drawWithoutLab(heading, words, control) {
   document.title = "Lab view";
-  for (const id of ["subject", "requests", "controls"]) redraw(part(id));
+  for (const id of ["subject", "controls"]) redraw(part(id));
+  drawKeptLabs();
   redraw(part("headline"), heading);
   redraw(part("steps"), make("p", {}, words), control);
 }

@@ -35,7 +35,7 @@ pub use fantoccini;
 pub use page::Page;
 pub use patience::{TIMEOUT, eventually};
 pub use site::Site;
-pub use visit::{Visit, visit, visit_in_any_browser};
+pub use visit::{SAVES_DATA, Visit, visit, visit_in_any_browser};
 
 use anyhow::{Context as _, Result};
 use std::path::PathBuf;

@@ -24,8 +24,8 @@ pub struct Visit {
     pub reduced_motion: bool,
     /// Whether the start page is opened before the test begins. Most go to a lesson at once.
     pub at_start: bool,
-    /// Whether the page may store an offline copy. That downloads the whole site, which most tests
-    /// do not need, so by default the visitor asks to save data.
+    /// Whether the page may store an offline copy, which most tests do not need. If not, the browser
+    /// has no service workers, and asks to save data so that articles' figures wait to be played.
     pub stores_offline_copy: bool,
     /// Whether the visitor has pressed *Explore this run* before, since most tests use the tools.
     pub has_tools: bool,
@@ -58,8 +58,11 @@ impl Visit {
 }
 
 /// Makes the browser report that its user wants to save data.
-const SAVES_DATA: &str = "Object.defineProperty(NetworkInformation.prototype, 'saveData', \
-                          { get: () => true });";
+pub const SAVES_DATA: &str = "Object.defineProperty(NetworkInformation.prototype, 'saveData', \
+                              { get: () => true });";
+
+/// Takes service workers away, as a browser does on an insecure origin.
+const LACKS_SERVICE_WORKERS: &str = "delete Navigator.prototype.serviceWorker;";
 
 /// Makes the tools shown by default without storing that setting, because some tests compare all
 /// that is stored.
@@ -162,6 +165,7 @@ where
         ])
         .await?;
         if !visit.stores_offline_copy {
+            page.before_load(LACKS_SERVICE_WORKERS).await?;
             page.before_load(SAVES_DATA).await?;
         }
         if visit.has_tools {

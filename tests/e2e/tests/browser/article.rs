@@ -12,13 +12,10 @@ const BALANCING: &str = "read/03-balancing/";
 const FIGURE: &str = "#figure-slow";
 const HAS_LOADED_SIMULATOR: &str =
     "return performance.getEntriesByType('resource').some(({ name }) => name.endsWith('/app.js'));";
-/// Figures play by themselves only for a reader who does not save data. Removing service workers
-/// stops the site from then storing an offline copy, so the browser can be reused for another
-/// visit.
-const ALLOW_AUTOPLAY: &str = "delete Navigator.prototype.serviceWorker;
-    Object.defineProperty(NetworkInformation.prototype, 'saveData', {
-        get: () => !location.pathname.includes('/read/'),
-    });";
+/// Figures play by themselves only for a reader who does not save data.
+const ALLOW_AUTOPLAY: &str = "Object.defineProperty(NetworkInformation.prototype, 'saveData', {
+    get: () => !location.pathname.includes('/read/'),
+});";
 
 async fn read(page: &Page, selector: &str, property: &str) -> Result<Value> {
     page.run(&format!(

@@ -9,10 +9,12 @@ use faultline_e2e::{Page, Visit, visit};
 
 use super::lecture::{enter_dialog, press_in_dialog};
 use super::support::keyboard::press;
-use super::support::{clock, goal, lesson};
+use super::support::{clock, goal, lesson, saved};
 
 const ROW: &str = "[data-step=in-both]";
 const SAVED_WORK: &str = "return Object.entries(localStorage).sort();";
+const HAS_KEPT_FAILURE: &str = r"Object.entries(localStorage).some(([key, value]) =>
+    key.startsWith('/faultline-labs.') && /,in-both,.*,1,.+,1\r/.test(JSON.parse(value).csv))";
 
 async fn open_window(page: &Page, address: &str) -> Result<WindowHandle> {
     let window = page.client.new_window(false).await?.handle;
@@ -68,6 +70,8 @@ async fn replay_and_project(page: &Page) -> Result<()> {
     page.wait_for_text(ROW, "Most often unmet").await?;
     page.wait_for_text("#queue", "Desk <i>14").await?;
     page.assert_accessible().await?;
+    // The figures are stored up to a second after they are shown.
+    page.until(HAS_KEPT_FAILURE).await?;
     let saved = page.run(SAVED_WORK).await?;
     page.click("#queue [id^=open]").await?;
     page.until(&in_replay("#verdict")).await?;
@@ -81,6 +85,25 @@ async fn replay_and_project(page: &Page) -> Result<()> {
     );
     page.click("#project").await?;
     page.wait_for("#stop").await.map(drop)
+}
+
+/// The first lab's only student withdrew, so just the second is left.
+async fn download_and_discard(page: &Page) -> Result<()> {
+    saved::intercept_downloads(page).await?;
+    page.client.refresh().await?;
+    lesson::until_shown(page).await?;
+    click_all(page, &["#more-toggle", "#more-labs"]).await?;
+    page.wait_for("#kept-labs li:only-child").await?;
+    let (name, csv) = saved::download_by_clicking(page, "[id^=kept-csv]").await?;
+    ensure!(
+        name == "faultline-lab-06-quorums.csv" && csv.contains(",1,0,0,0,0,0,0,,"),
+        "{name}: {csv}"
+    );
+    page.run("window.confirm = () => true;").await?;
+    page.click("[id^=kept-discard]").await?;
+    page.wait_for("body:not(:has(#kept-labs, #more-labs))")
+        .await
+        .map(drop)
 }
 
 fn in_replay(selector: &str) -> String {
@@ -115,14 +138,34 @@ async fn a_stuck_student_is_seen_replayed_and_forgotten() -> Result<()> {
         go_to(&view).await?;
         page.wait_for_text("#headline", "Nobody is sharing").await?;
         page.wait_for_text("#requests", "Nobody is waiting").await?;
-        page.client.close_window().await?;
+        page.until(&format!("!{HAS_KEPT_FAILURE}")).await?;
         go_to(&projector).await?;
         page.wait_for("body:not(:has(#lab-replay))").await?;
+
+        go_to(&view).await?;
+        click_all(page, &["#end", "#end-confirm", "#start"]).await?;
+        open_window(page, &join).await?;
+        page.click("#lab-agree").await?;
+        lesson::until_shown(page).await?;
+        go_to(&view).await?;
+        page.wait_for_text("#headline", "1 student is on step")
+            .await?;
+        click_all(page, &["#end", "#end-confirm"]).await?;
+        page.wait_for_text("#kept-labs", "a rehearsal").await?;
+        page.assert_accessible().await?;
+        for window in page.client.windows().await? {
+            if window != projector {
+                go_to(&window).await?;
+                page.client.close_window().await?;
+            }
+        }
+        go_to(&projector).await?;
         page.keys(&format!("{}i", Key::Shift)).await?;
         enter_dialog(page, "#end").await?;
         press_in_dialog(page, &["#end", "#end-confirm"]).await?;
         page.wait_for("#open").await?;
-        Ok(go_to(&projector).await?)
+        go_to(&projector).await?;
+        download_and_discard(page).await.context("afterwards")
     })
     .await
 }

@@ -15,6 +15,10 @@ pub async fn leads_everywhere(page: &Page) -> Result<()> {
     page.wait_for(".drop-zone #history-choose").await?;
     page.assert_accessible().await?;
 
+    page.click("#menu-toggle").await?;
+    offers_offline_use(page, "#menu-offline").await?;
+    page.wait_for("#menu-toggle:focus").await?;
+
     open(page, "#/teach", "Teach").await?;
     page.wait_for("#path-workshop[href='#/?path=workshop']")
         .await?;
@@ -34,11 +38,22 @@ pub async fn leads_everywhere(page: &Page) -> Result<()> {
     lesson::open(page, "#/09-bully").await?;
     page.click("#more-toggle").await?;
     assert_layout(page, "#more", false, "a lesson's menu").await?;
+    offers_offline_use(page, "#more-offline").await?;
     page.click("#more [href='#/?search']").await?;
     page.wait_for("#find:focus").await?;
     // Search also works on the home page itself, each time.
     follow(page, "#/?search").await?;
     page.wait_for("#find:focus").await.map(drop)
+}
+
+async fn offers_offline_use(page: &Page, item: &str) -> Result<()> {
+    page.click(item).await?;
+    page.wait_for("#offline-status:not(:empty)").await?;
+    assert_layout(page, "#offline-dialog", false, "Use offline").await?;
+    page.click("#offline-close").await?;
+    page.wait_for("body:not(:has(#offline-dialog))")
+        .await
+        .map(drop)
 }
 
 async fn follow(page: &Page, address: &str) -> Result<()> {

@@ -192,6 +192,7 @@ fn withdrawing_or_ending_leaves_nothing_and_consent_is_for_one_lab() {
     start(&mut lab);
     lab.receive("a", progress_report("goal", &[]), 0);
     assert!(lab.students.is_empty());
+    assert_eq!(view(&lab, 0)["number"], 2);
 }
 
 #[test]

@@ -18,6 +18,8 @@ const STUCK_MINUTES: u64 = 5;
 /// The lab's current state. Only the instructor sees this.
 #[derive(Debug, PartialEq, Serialize)]
 pub struct View {
+    /// Which of the room's labs this is, so that the figures of each are kept apart.
+    number: u32,
     assignment: Assignment,
     /// The students who are sharing their progress now.
     sharing: usize,
@@ -99,6 +101,7 @@ impl Lab {
             is_absent: is_absent(student),
         };
         Some(View {
+            number: self.number,
             assignment,
             sharing: steps.values().map(|step| step.here.len()).sum(),
             rows: steps.iter().map(|(place, step)| step.row(place)).collect(),

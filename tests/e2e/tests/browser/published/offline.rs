@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_e2e::{Page, Visit, visit};
+use faultline_e2e::{Page, SAVES_DATA, Visit, visit};
 use serde_json::json;
 
 use crate::browser::code;
@@ -103,6 +103,25 @@ async fn a_lesson_that_was_opened_can_be_finished_without_a_network() -> Result<
         page.open("#/09-bully").await?;
         page.wait_for_text("#why", "did not load").await?;
         page.console().await.map(drop)
+    })
+    .await
+}
+
+/// Only the page is told to save data here; `tests/offline` has what the worker then downloads.
+#[tokio::test]
+async fn a_browser_that_saves_data_keeps_what_was_opened() -> Result<()> {
+    let site = SiteCopy::new("offline-thrifty")?;
+    let at_lesson = Visit {
+        at_start: false,
+        ..offline_visit(&site)
+    };
+    visit("offline-thrifty", at_lesson, async |page| {
+        page.before_load(SAVES_DATA).await?;
+        lesson::open(page, SHARDING).await?;
+        until_kept(page).await?;
+        go_offline(page, &site).await?;
+        page.client.refresh().await?;
+        lesson::until_shown(page).await
     })
     .await
 }

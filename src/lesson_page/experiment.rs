@@ -27,12 +27,10 @@ impl PageView<'_> {
     /// The sentence on the current result, and the progress of the next result. The live region
     /// announces the sentence.
     pub(super) fn finding(&self, report: &Report) -> El {
-        let text = report
-            .sentence
-            .as_ref()
-            .map(|sentence| self.finding_text(sentence));
-        let scope = report.scope.as_ref().filter(|_| text.is_some());
+        let scope = report.scope.as_ref();
         let scope = scope.map(|scope| el("small").text(format!(" {scope}")));
+        let sentence = report.sentence.as_ref();
+        let text = sentence.map(|sentence| self.finding_text(sentence).child_some(scope));
         let progress = report.progress.map(|share| {
             // Recording a program reports no progress here, so the bar is indeterminate.
             let value = (!self.state.session().needs_recording()).then(|| format!("{share:.2}"));
@@ -46,12 +44,11 @@ impl PageView<'_> {
             .id("say")
             .set_some("aria-busy", report.progress.map(|_| "true"))
             .child_some(text)
-            .child_some(scope)
             .child_some(progress)
     }
 
     fn finding_text(&self, sentence: &Sentence) -> El {
-        let change = (!sentence.lead.is_empty()).then(|| {
+        let change = (!sentence.change.is_empty()).then(|| {
             el("span")
                 .text(format!("{} ", sentence.lead))
                 .child(el("mark").text(sentence.change.clone()))

@@ -3,11 +3,11 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_compiler::solution_in_words;
-use faultline_course::author::{goals_of, questions_of};
+use faultline_compiler::{sentences_at_stops, solution_in_words};
+use faultline_course::author::{Files, goals_of, questions_of, sliders_of};
 use faultline_course::goal::{Goal, Headless};
 use faultline_course::handout::closing_questions;
-use faultline_course::{Course, Step, html};
+use faultline_course::{Course, Session, Step, html};
 use faultline_view::display::Size;
 use faultline_view::svg::escaped;
 
@@ -30,6 +30,9 @@ pub struct Args {
     /// The height of each stage, in pixels.
     #[arg(long, default_value_t = 620, value_parser = clap::value_parser!(u16).range(200..=8000))]
     height: u16,
+    /// Instead of the page, print the sentence of each step's slider at every stop.
+    #[arg(long)]
+    sliders: bool,
     #[command(flatten)]
     lessons: LessonsFolder,
 }
@@ -37,13 +40,17 @@ pub struct Args {
 const EXAMPLES: &str = "\
 Examples:
   faultline storyboard 05-sharding > sharding.html
-  faultline storyboard 05-sharding --width 390 --height 560 > phone.html";
+  faultline storyboard 05-sharding --width 390 --height 560 > phone.html
+  faultline storyboard 05-sharding --sliders";
 
 const CSS: &str = "body{font:16px/1.5 sans-serif;margin:2em auto}h2{font-size:1.2em}\
     section{break-inside:avoid;margin:3em 0}.say{font:1.8em/1.3 serif}mark{background:#f0e442}";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (course, sources) = args.lessons.single_lesson_course(&args.lesson)?;
+    if args.sliders {
+        return print_sliders(&course, sources.files(), out);
+    }
     let lesson = &course.lessons[0];
     let goals = goals_of(sources.files(), lesson);
     let size = Size::new(args.width.into(), args.height.into());
@@ -62,15 +69,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         if let Some(goal) = goals.iter().find(|goal| goal.id == step.id) {
             body += &solved_goal_html(&course, goal, size)?;
         }
-        if step.by_code {
-            let solution = lesson.solution(Some(step));
-            session.set_code(solution).map_err(Failure::refused)?;
-        }
-        let play = session.take_step().map_err(Failure::refused)?;
-        let end = session.end();
-        advance_to_cursor(&mut session, end, program::UNNAMED)?;
-        session.seek(session.now() + play, u64::MAX);
-        session.finish_step();
+        play_step(&mut session, step, lesson.solution(Some(step)))?;
     }
     for challenge in goals.iter().filter(|goal| goal.is_challenge()) {
         body += &solved_goal_html(&course, challenge, size)?;
@@ -78,6 +77,37 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     body += &closing_questions(&questions_of(sources.files(), lesson), true);
     let css = format!("{}{CSS}body{{max-width:{}px}}", handout::CSS, args.width);
     out.write_all(html::document(&lesson.title, &css, &body).as_bytes())?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Goes on to the next step, with the solution if this one is an exercise.
+fn play_step(session: &mut Session, step: &Step, solution: &str) -> Result<(), Failure> {
+    if step.by_code {
+        session.set_code(solution).map_err(Failure::refused)?;
+    }
+    let play = session.take_step().map_err(Failure::refused)?;
+    let end = session.end();
+    advance_to_cursor(session, end, program::UNNAMED)?;
+    session.seek(session.now() + play, u64::MAX);
+    session.finish_step();
+    Ok(())
+}
+
+fn print_sliders(course: &Course, files: &Files, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    let lesson = &course.lessons[0];
+    let sliders = sliders_of(files, lesson);
+    let mut session = execute(course, lesson.opening.clone(), program::UNNAMED)?;
+    for step in &lesson.steps {
+        if let Some(slider) = sliders.iter().find(|slider| slider.step == step.id) {
+            writeln!(out, "{}, at {}: {}", step.id, session.now(), step.event)?;
+            let sentences = sentences_at_stops(course, &session.run(), slider, Some(&Engine));
+            for (stop, sentence) in slider.stops.iter().zip(sentences) {
+                let words = sentence.map_or_else(|why| format!("({why})"), |it| it.to_string());
+                writeln!(out, "  {} = {stop}: {words}", slider.param)?;
+            }
+        }
+        play_step(&mut session, step, lesson.solution(Some(step)))?;
+    }
     Ok(ExitCode::SUCCESS)
 }
 

@@ -83,7 +83,7 @@ pub use questions::questions_of;
 pub use scene::Scene;
 pub use selection::Selection;
 #[cfg(feature = "python")]
-pub use sliders::sliders_of;
+pub use sliders::{sentences_at_stops, sliders_of};
 pub use still::still;
 pub use sweeps::sweeps_of;
 pub use withheld::{is_withheld, withhold};
@@ -185,6 +185,11 @@ fn lint_lessons(
         // A lesson that already has errors may not open, so it is not played.
         if !diagnostics.any_in(&draft.lesson.slug) {
             let charts = sweeps::prove(&selection.files, &draft.lesson, engine, &mut diagnostics);
+            let mut step_runs = Vec::new();
+            let watch = &mut |scene: &Scene| {
+                step_runs.push(scene.session.run());
+                watch(scene);
+            };
             play::play(&course, draft, &charts, engine, watch, &mut diagnostics);
             #[cfg(feature = "python")]
             goals::prove(
@@ -197,7 +202,14 @@ fn lint_lessons(
             #[cfg(feature = "python")]
             practice::prove(&selection.files, &draft.lesson, &mut diagnostics);
             #[cfg(feature = "python")]
-            sliders::check(&selection.files, draft, &mut diagnostics);
+            sliders::check(
+                &selection.files,
+                &course,
+                draft,
+                &step_runs,
+                engine,
+                &mut diagnostics,
+            );
             if let Some(runner) = engine.and_then(Engine::runner) {
                 for suite in draft.lesson.suites.iter() {
                     suites::smoke_test(&draft.lesson, suite, runner, &mut diagnostics);
@@ -263,6 +275,8 @@ fn read<'a>(
         rules::check_manifest(&manifest, &tracks, &liveness, &folder.toml, diagnostics);
         rules::check_alone(&manifest, folder, diagnostics);
         rules::check_code(&manifest, folder, diagnostics);
+        #[cfg(feature = "python")]
+        sliders::check_templates(&manifest, &folder.toml, diagnostics);
         rules::check_steps_match(&manifest, &folder.toml, &prose, &folder.md, diagnostics);
         let mut lesson = folder::assemble(folder, &manifest, prose);
         if lesson.duration.is_empty()

@@ -1,22 +1,26 @@
 //! Reads the sliders of a lesson's steps: those declared in `lesson.toml`, and those of its article
 //! whose runs are quick enough to recompute.
 
+mod sentences;
+
 use std::ops::Range;
 
 use faultline_curriculum::slider::StepSlider;
-use faultline_curriculum::{Lesson, Step};
+use faultline_curriculum::{Course, Lesson, Step};
+use faultline_experiments::check_says;
 use faultline_goals::{Goal, Terms};
 use faultline_parser::article_file::{self, Plan};
 use faultline_parser::folder::INCIDENT;
 use faultline_parser::manifest::{Manifest, SliderChoice, SliderEntry, StepEntry, text};
-use faultline_parser::{Diagnostics, Files};
-use faultline_run::Run;
+use faultline_parser::{Diagnostics, Files, Source};
 use faultline_run::format::text::normalize;
+use faultline_run::{Engine, Run};
 use faultline_sim::Time;
 
 use crate::draft::Draft;
 use crate::stops::{Stops, StopsError};
 use crate::{goals_of, is_withheld, sweeps_of};
+pub use sentences::sentences_at_stops;
 
 /// The most events in a whole run, over all its panes, for it to be recomputed while a slider is
 /// dragged.
@@ -46,16 +50,9 @@ pub fn sliders_of(files: &Files, lesson: &Lesson) -> Vec<StepSlider> {
         if is_withheld(files, &lesson.slug, &step.id) || !is_published(files, lesson, &run) {
             return None;
         }
-        let (stops, label, pane) = match &entry.slider {
-            Some(SliderChoice::Off) => return None,
-            Some(SliderChoice::Own(declared)) => {
-                let label = declared.label.as_ref().map(|label| label.get_ref().clone());
-                (
-                    rules.declared_stops(step, &run, declared).ok()?,
-                    label,
-                    text(&declared.pane),
-                )
-            }
+        match &entry.slider {
+            Some(SliderChoice::Off) => None,
+            Some(SliderChoice::Own(declared)) => rules.declared_slider(step, &run, declared).ok(),
             None => {
                 let figure = article.of(&step.id);
                 let param = figure.slider.as_ref()?.get_ref();
@@ -64,32 +61,70 @@ pub fn sliders_of(files: &Files, lesson: &Lesson) -> Vec<StepSlider> {
                 }
                 let stops = Stops::new(&run, param, None, &figure.values).ok();
                 let stops = stops.filter(|stops| is_quick(lesson, index, &run, stops))?;
-                (stops, figure.label, String::new())
+                Some(slider_of(step, &stops, figure.label))
             }
-        };
-        Some(StepSlider {
-            step: step.id.clone(),
-            param: stops.spec.name.to_owned(),
-            label: label.unwrap_or_else(|| stops.spec.label.to_owned()),
-            pane,
-            stops: stops.values.iter().map(ToString::to_string).collect(),
-        })
+        }
     };
     lesson.steps.iter().enumerate().filter_map(slider).collect()
 }
 
+/// Reports each `says` that is malformed.
+pub(crate) fn check_templates(manifest: &Manifest, toml: &Source, diagnostics: &mut Diagnostics) {
+    for entry in manifest.steps.get_ref() {
+        if let Some(SliderChoice::Own(declared)) = &entry.slider
+            && let Some(says) = &declared.says
+            && let Err(why) = check_says(says.get_ref())
+        {
+            diagnostics.add(
+                toml,
+                says.span(),
+                format!("this sentence is malformed: {why}"),
+            );
+        }
+    }
+}
+
 /// Reports the mistakes in the sliders of `lesson.toml`. The article reports those in its own.
-pub(crate) fn check(files: &Files, draft: &Draft, diagnostics: &mut Diagnostics) {
+/// `step_runs` has the run of each step that could be played.
+pub(crate) fn check(
+    files: &Files,
+    course: &Course,
+    draft: &Draft,
+    step_runs: &[Run],
+    engine: Option<&dyn Engine>,
+    diagnostics: &mut Diagnostics,
+) {
     let lesson = &draft.lesson;
     let entries = draft.manifest.steps.get_ref();
     let rules = Rules::new(files, lesson, entries);
     for (index, (step, entry)) in lesson.steps.iter().zip(entries).enumerate() {
-        if let Some(SliderChoice::Own(declared)) = &entry.slider
-            && let Err((span, why)) = rules.declared_stops(step, &lesson.moment(index), declared)
-        {
-            let message = format!("{:?} cannot have a slider: {why}", declared.param.get_ref());
-            diagnostics.add(&draft.toml, span, message);
+        let Some(SliderChoice::Own(declared)) = &entry.slider else {
+            continue;
+        };
+        match rules.declared_slider(step, &lesson.moment(index), declared) {
+            Err((span, why)) => {
+                let message = format!("{:?} cannot have a slider: {why}", declared.param.get_ref());
+                diagnostics.add(&draft.toml, span, message);
+            }
+            Ok(slider) => {
+                if let Some((says, run)) = declared.says.as_ref().zip(step_runs.get(index))
+                    && let Err(why) = sentences::check(course, run, &slider, engine)
+                {
+                    diagnostics.add(&draft.toml, says.span(), why);
+                }
+            }
         }
+    }
+}
+
+/// A slider for all panes, without a sentence.
+fn slider_of(step: &Step, stops: &Stops, label: Option<String>) -> StepSlider {
+    StepSlider {
+        step: step.id.clone(),
+        param: stops.spec.name.to_owned(),
+        label: label.unwrap_or_else(|| stops.spec.label.to_owned()),
+        stops: stops.values.iter().map(ToString::to_string).collect(),
+        ..StepSlider::default()
     }
 }
 
@@ -138,14 +173,13 @@ impl<'a> Rules<'a> {
         }
     }
 
-    /// The values of a slider declared in `lesson.toml`, or the byte range and description of its
-    /// mistake.
-    fn declared_stops<'r>(
+    /// A slider declared in `lesson.toml`, or the byte range and description of its mistake.
+    fn declared_slider(
         &self,
         step: &Step,
-        run: &'r Run,
+        run: &Run,
         entry: &SliderEntry,
-    ) -> Result<Stops<'r>, (Range<usize>, String)> {
+    ) -> Result<StepSlider, (Range<usize>, String)> {
         let param = &entry.param;
         let pane = entry.pane.as_ref();
         if let Some(why) = self.reason_against(step, param.get_ref()) {
@@ -160,11 +194,18 @@ impl<'a> Rules<'a> {
         let values = entry.values.iter().map(|value| value.get_ref().clone());
         let values: Vec<_> = values.collect();
         let pane_id = pane.map(|pane| pane.get_ref().as_str());
-        Stops::new(run, param.get_ref(), pane_id, &values).map_err(|why| match why {
-            StopsError::Pane { .. } => (pane.unwrap_or(param).span(), why.to_string()),
-            StopsError::Value { index, .. } => (entry.values[index].span(), why.to_string()),
-            StopsError::PanesDiffer => (param.span(), format!("{why}, so name a `pane`")),
-            _ => (param.span(), why.to_string()),
+        let stops =
+            Stops::new(run, param.get_ref(), pane_id, &values).map_err(|why| match why {
+                StopsError::Pane { .. } => (pane.unwrap_or(param).span(), why.to_string()),
+                StopsError::Value { index, .. } => (entry.values[index].span(), why.to_string()),
+                StopsError::PanesDiffer => (param.span(), format!("{why}, so name a `pane`")),
+                _ => (param.span(), why.to_string()),
+            })?;
+        let label = entry.label.as_ref().map(|label| label.get_ref().clone());
+        Ok(StepSlider {
+            pane: text(&entry.pane),
+            says: text(&entry.says),
+            ..slider_of(step, &stops, label)
         })
     }
 }

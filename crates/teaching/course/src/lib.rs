@@ -79,7 +79,7 @@ pub mod author {
     pub use faultline_compiler::{goals_of, incident_of, incidents_about};
     #[cfg(feature = "author")]
     #[doc(hidden)]
-    pub use faultline_compiler::{practice_of, sliders_of};
+    pub use faultline_compiler::{practice_of, sentences_at_stops, sliders_of};
     pub use faultline_parser::{Diagnostic, Files, MAX_FILE_BYTES, MAX_STEPS_PER_LESSON};
     pub use faultline_sharing::MAX_ARCHIVE_BYTES;
 }

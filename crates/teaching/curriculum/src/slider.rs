@@ -15,4 +15,6 @@ pub struct StepSlider {
     pub pane: String,
     /// Its values in ascending order, as the parameter reads them. The page adds the run's own.
     pub stops: Vec<String>,
+    /// The sentence on its result, with placeholders for figures; empty for the headline's figure.
+    pub says: String,
 }

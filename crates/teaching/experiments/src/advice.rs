@@ -36,7 +36,8 @@ impl Advice {
         };
         // A run with a program would have to be recorded again.
         let is_cheap = after.run().code.is_empty() && lab.events() <= RUN_EVENTS_MAX;
-        if !is_cheap || !measured.is_idle() || measured.why_idle().is_some() {
+        let is_step = measured.comparison.step.is_some();
+        if is_step || !is_cheap || !measured.is_idle() || measured.why_idle().is_some() {
             return Self::default();
         }
         let candidate = |(spec, value): (&ParamSpec, Value)| {

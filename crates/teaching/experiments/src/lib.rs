@@ -20,6 +20,7 @@ mod measured;
 mod outcome;
 mod question;
 mod sentence;
+mod step;
 mod summary;
 pub mod template;
 #[cfg(test)]
@@ -33,5 +34,6 @@ pub use measured::Comparison;
 pub use outcome::Outcome;
 pub use question::{Question, questions};
 pub use sentence::{Sentence, Violation};
+pub use step::{SaysError, StepWording, check_says, checked_sentence};
 pub use summary::{Summarise, Summary, summarise};
 pub use template::{Claim, Side};

@@ -6,7 +6,7 @@ use faultline_systems::Lab;
 use crate::cause::Cause;
 use crate::template::{Claim, Reference, Side, Template, TemplateError};
 use crate::topics::{self, Runs, Topic};
-use crate::{Figures, Outcome, Question};
+use crate::{Figures, Outcome, Question, StepWording};
 
 /// An experiment: a run, an earlier run, and the period that ends where both do.
 #[derive(Clone, Copy)]
@@ -17,13 +17,15 @@ pub struct Comparison<'a> {
     pub before: Option<&'a Outcome>,
     /// The question that led from one to the other.
     pub question: Option<&'a Question>,
+    /// What to say, if a step's slider is all that has changed the run.
+    pub step: Option<&'a StepWording>,
     /// The names of the panes, if there are several.
     pub titles: &'a [String],
 }
 
 /// An experiment with its figures, before anything is drawn or worded.
 pub(crate) struct Measured<'a> {
-    /// It has an earlier run only if that differs, and has the same panes.
+    /// It has an earlier run only if that has the same panes, and differs or is a step's own.
     pub comparison: Comparison<'a>,
     pub topic: &'static dyn Topic,
     pub cause: Option<Cause>,
@@ -38,13 +40,14 @@ impl<'a> Measured<'a> {
         let after = comparison.after;
         let before = comparison.before.filter(|run| has_same_panes(run, after));
         let cause = before.and_then(|before| Cause::between(before, after));
-        let before = before.filter(|_| cause.is_some());
+        // A step's sentence can quote the lesson's run even as the slider passes through it.
+        let before = before.filter(|_| cause.is_some() || comparison.step.is_some());
         let since = cause.as_ref().map_or(Time::ZERO, Cause::time);
         let measure = |outcome: &Outcome| -> Vec<Figures> {
             let labs = outcome.labs().iter();
             labs.map(|lab| Figures::of(lab, since)).collect()
         };
-        Self {
+        let mut measured = Self {
             comparison: Comparison {
                 before,
                 ..comparison
@@ -53,7 +56,11 @@ impl<'a> Measured<'a> {
             cause,
             after: measure(after),
             before: before.map(measure).unwrap_or_default(),
+        };
+        if comparison.step.is_some() {
+            measured.add_step_figures();
         }
+        measured
     }
 
     pub fn runs(&self, pane: usize) -> Runs<'_> {

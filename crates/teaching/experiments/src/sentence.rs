@@ -78,10 +78,8 @@ impl fmt::Display for Sentence {
             let [claim, moment] = [violation.claim(), violation.moment()];
             write!(out, "{claim} {moment}{}", violation.ending())?;
         }
-        if !self.lead.is_empty() {
-            write!(out, "{} {}", self.lead, self.change)?;
-        }
-        out.write_str(&self.result)
+        let space = if self.lead.is_empty() { "" } else { " " };
+        write!(out, "{}{space}{}{}", self.lead, self.change, self.result)
     }
 }
 
@@ -95,6 +93,9 @@ struct Clause {
 impl Measured<'_> {
     /// Describes some of the panes, with the worst news first.
     pub(crate) fn sentence(&self, panes: &[usize]) -> Sentence {
+        if let Some(step) = self.comparison.step {
+            return self.step_sentence(step, panes);
+        }
         let (lead, change) = match (self.comparison.question, &self.cause) {
             (Some(question), _) => ("If", question.condition.to_owned()),
             (None, Some(cause)) => cause.lead(self.topic),

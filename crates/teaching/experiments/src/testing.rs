@@ -40,6 +40,7 @@ impl Trial {
             after: &after,
             before: Some(&before),
             question: None,
+            step: None,
             titles: &[],
         });
         let view = summary.results(0, &View::default(), summary.end.as_secs_f64());

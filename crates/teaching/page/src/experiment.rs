@@ -8,24 +8,28 @@ mod step_slider;
 
 use faultline_experiments::{Outcome, Question, Sentence};
 use faultline_run::{Panes, Run};
-use faultline_session::Session;
-use faultline_sim::Time;
+use faultline_session::{MAX_END, Session};
+use faultline_sim::{Span, Time};
 use faultline_systems::Value;
 use faultline_view::arrangement::Shown;
 
 use crate::panel::Panel;
 use crate::settings::Key;
 use crate::state::{Placement, ViewChoice};
-use crate::{Effect, LessonState, clock};
+use crate::{Effect, LessonState};
+use step_slider::SliderUse;
 pub use step_slider::StepControl;
+
+/// A playground's period goes on for this share of its duration after the reader's last command.
+const AFTERMATH_SHARE: f64 = 1.0 / 3.0;
 
 /// The result beneath the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Report {
     /// The words for the latest complete result; none before the first.
     pub sentence: Option<Sentence>,
-    /// A note on the period that the result covers. It is given when a lesson's stage shows only
-    /// the mechanism, at a time before the end of that period.
+    /// A note on the period that the result covers. A step's slider has none, because its period
+    /// ends at the moment on the stage.
     pub scope: Option<String>,
     /// While a newer one is being computed, the share that is done, from 0 to 1.
     pub progress: Option<f64>,
@@ -35,6 +39,7 @@ pub struct Report {
 #[derive(Default)]
 pub(crate) struct Experiment {
     drag: Option<Drag>,
+    slider: SliderUse,
     /// How the run was changed since it was last checked.
     pending: Option<ChangeOrigin>,
     /// The setting that was changed last, unless something else has changed since.
@@ -119,11 +124,9 @@ impl LessonState {
     }
 
     fn result_scope(&self) -> Option<String> {
-        let end = self.playback.outlook.outcome()?.end();
-        let hides_results = self.stage_view.shown(&self.playback) == Shown::Mechanism;
-        let is_ahead = !self.content.is_playground() && end > self.session().now();
-        (hides_results && is_ahead)
-            .then(|| format!("Counted up to {}.", clock::seconds(end.as_nanos())))
+        let tenths = (self.playback.summary()?.end.as_secs_f64() * 10.0).round();
+        let is_named = !self.playback.outlook.is_of_step();
+        is_named.then(|| format!("Over the first {}\u{a0}s.", tenths / 10.0))
     }
 
     /// The sentence that sums up the result, leaving out panes that are not on the stage.
@@ -164,6 +167,7 @@ impl LessonState {
         }
         let is_asking = self.walkthrough.awaits_answer(session) || self.is_voting();
         self.is_off_script()
+            && !self.has_left_slider_moment()
             && !(is_asking || self.content.is_incident() || session.has_edited_protocol())
     }
 
@@ -177,8 +181,15 @@ impl LessonState {
             return self.playback.clear_outlook();
         }
         self.load_summariser();
+        let has_grown = self.make_room_for_aftermath();
         if self.session().needs_recording() {
-            return false;
+            return has_grown;
+        }
+        let wording = self.step_wording();
+        let has_new_period = self.playback.outlook.set_step(wording);
+        // The last period may have cut short a baseline that cannot be extended again.
+        if has_new_period && let Some(lesson_run) = self.lesson_outcome() {
+            self.playback.outlook.set_baseline(Some(lesson_run));
         }
         let run = self.session().edits();
         let outcome = self.playback.outlook.outcome();
@@ -189,7 +200,42 @@ impl LessonState {
         self.experiment.pending = None;
         let end = self.experiment_end(&run);
         self.playback.look_ahead(end, self.environment.summarise);
-        has_changed
+        has_changed || has_grown || has_new_period
+    }
+
+    /// Extends a playground's timeline until the reader's last command has had time to play out,
+    /// and returns whether it had to.
+    fn make_room_for_aftermath(&mut self) -> bool {
+        let session = self.session();
+        if !self.content.is_playground() || session.failed_at().is_some() {
+            return false;
+        }
+        // A scenario's command may have been moved to another node, but it keeps its time and verb.
+        let is_scripted = |at: u64, text: &str| {
+            let scenarios = session.system().playground.scenarios.iter();
+            let mut scripted = scenarios.flat_map(|scenario| scenario.commands);
+            scripted.any(|(millis, other)| {
+                Time::from_millis(*millis).as_nanos() == at
+                    && other.split(' ').next() == text.split(' ').next()
+            })
+        };
+        let commands = session.edits().commands.into_iter();
+        let own = commands.filter(|command| !is_scripted(command.at, &command.text));
+        let Some(last) = own.map(|command| Time::from_nanos(command.at)).max() else {
+            return false;
+        };
+        let end = session.end();
+        let wanted = (last + session.duration().scaled(AFTERMATH_SHARE)).min(MAX_END);
+        if wanted <= end {
+            return false;
+        }
+        let seconds = wanted.as_nanos().div_ceil(Span::from_secs(1).as_nanos());
+        self.playback
+            .change(|session| session.extend_to(Time::from_secs(seconds)));
+        if self.playback.playing_until() == Some(end) {
+            self.playback.play_to_end();
+        }
+        self.session().end() > end
     }
 
     /// The time up to which the whole run's result is computed. A lesson's timeline fits its
@@ -201,8 +247,11 @@ impl LessonState {
         if self.content.is_playground() {
             return timeline_end;
         }
+        let moment = self.step_moment();
+        if self.playback.outlook.is_of_step() {
+            return moment;
+        }
         let default_duration = session.system().duration;
-        let moment = Time::from_nanos(self.lesson().moment(session.step_index()).at);
         let last_command = run.commands.iter().map(|command| command.at).max();
         let settled =
             Time::from_nanos(last_command.unwrap_or_default()) + default_duration.scaled(0.5);
@@ -273,12 +322,12 @@ impl LessonState {
         }
     }
 
-    fn lesson_outcome(&mut self) -> Option<Outcome> {
+    fn lesson_outcome(&self) -> Option<Outcome> {
         let session = self.playback.session();
         let step = self.session().step_index();
-        let cached = self.experiment.lesson_run.take();
+        let cached = self.experiment.lesson_run.as_ref();
         if let Some((_, outcome)) = cached.filter(|(index, _)| *index == step) {
-            return Some(outcome);
+            return Some(outcome.clone());
         }
         let run = self.lesson().moment(step);
         let needs_no_recording = run.code.is_empty() && session.code().is_empty();
@@ -303,7 +352,11 @@ impl LessonState {
         change: impl FnOnce(&mut Session) -> Result<T, E>,
     ) -> Result<T, E> {
         let session = self.playback.session();
-        let is_lessons_run = !self.content.is_playground() && !self.walkthrough.is_changed(session);
+        // A slider can reach the very run that the step's button makes, which counts as unchanged.
+        let has_lessons_value = (self.step_control()).is_none_or(|it| it.value == it.original);
+        let is_lessons_run = !self.content.is_playground()
+            && !self.walkthrough.is_changed(session)
+            && has_lessons_value;
         if is_lessons_run && !session.needs_recording() {
             self.experiment.lesson_run = Some((session.step_index(), Outcome::of(session)));
         }

@@ -20,6 +20,8 @@ const EDITED_PROTOCOL_NOTICE: &str = "The stage runs your version of the protoco
     on. Your edits are saved.";
 const CHANGED_RUN_NOTICE: &str = "You have changed this run, so the lesson\u{2019}s text no longer \
     describes it. Keep experimenting, or return to the step you were on.";
+const OTHER_MOMENT_NOTICE: &str = "You are watching the same run with your setting. Move the slider \
+    to return to this step\u{2019}s result.";
 const UNANSWERED_NOTICE: &str = "You have changed this run, and its result stays hidden because this step \
     asks you to predict one. Play it to see what happens, or return to the question.";
 
@@ -200,6 +202,7 @@ impl LessonState {
                     None if walkthrough.awaits_answer(session) => {
                         Text::OffScript(UNANSWERED_NOTICE)
                     }
+                    None if self.has_left_slider_moment() => Text::OffScript(OTHER_MOMENT_NOTICE),
                     None => Text::OffScript(CHANGED_RUN_NOTICE),
                 },
                 offers_why: false,

@@ -227,6 +227,8 @@ pub struct SliderEntry {
     pub label: Option<Text>,
     /// The id of the only pane that it changes.
     pub pane: Option<Text>,
+    /// The sentence on its result, with placeholders for figures.
+    pub says: Option<Text>,
 }
 
 // Written by hand because an untagged enum would lose the source positions of the table's values.

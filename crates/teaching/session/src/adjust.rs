@@ -69,6 +69,17 @@ impl Session {
         Ok(adjusted)
     }
 
+    /// Whether [`Session::adjust_to`] this run would bring back the current step's own.
+    #[doc(hidden)]
+    pub fn restores_step(&self, mut run: Run) -> bool {
+        let Some(lesson) = self.lesson() else {
+            return false;
+        };
+        let step_run = lesson.moment(self.step_index());
+        self.fit(&mut run).is_ok()
+            && self.normalised_experiment(&run) == self.normalised_experiment(&step_run)
+    }
+
     /// Adapts the commands of `run`, which is this session's run with different settings.
     fn fit(&self, run: &mut Run) -> Result<Adjusted, RunError> {
         run.check_limits()?;

@@ -110,7 +110,11 @@ impl Session {
     }
 
     /// Checks that the given panes exist.
-    pub(crate) fn check_panes(&self, panes: Panes) -> Result<(), RunError> {
+    ///
+    /// # Errors
+    /// One of them does not.
+    #[doc(hidden)]
+    pub fn check_panes(&self, panes: Panes) -> Result<(), RunError> {
         match panes {
             Panes::Only(pane) if pane >= self.panes.len() => Err(RunError::NoPane {
                 given: (pane + 1).to_string(),

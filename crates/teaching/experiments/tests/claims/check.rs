@@ -35,6 +35,7 @@ impl Checked {
             after: &after,
             before: Some(&before),
             question: None,
+            step: None,
             titles: &[],
         });
         while !advice.is_over() {

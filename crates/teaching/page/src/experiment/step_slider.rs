@@ -1,8 +1,14 @@
 //! The slider that a lesson's step may offer for one setting, so that the reader need not open the
 //! tools.
+//!
+//! While nothing else has changed the run, the result ends at the step's moment, as the narration's
+//! figures do. It is shown only while the cursor is there too, so the screen has one period.
+
+use std::cell::RefCell;
 
 use faultline_curriculum::slider::StepSlider;
-use faultline_run::{Panes, with_overrides};
+use faultline_experiments::StepWording;
+use faultline_run::{Panes, Run, with_overrides};
 use faultline_sim::Time;
 use faultline_systems::{ParamSpec, Value};
 
@@ -11,6 +17,16 @@ use crate::controls::slider::Track;
 use crate::intent::Intent;
 use crate::settings::{Change, Key};
 use crate::state::Placement;
+use crate::update::settings::{with_setting, without_cursor};
+
+/// What is known of the reader's use of a step's slider.
+#[derive(Default)]
+pub(super) struct SliderUse {
+    /// Whether the latest change of a setting was made with it.
+    is_latest_control: bool,
+    /// A run, and whether the slider is its only change. Finding that out starts several runs.
+    examined: RefCell<Option<(Run, bool)>>,
+}
 
 /// A step's slider as the page draws it.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,14 +48,21 @@ impl StepControl {
     /// The intent that sets it to a typed value.
     pub fn set(&self, text: &str) -> Intent {
         let change = Change::typed(Key::Param(self.spec), self.panes, self.value, text);
-        Intent::Adjust(Box::new(change.until(Time::ZERO)))
+        Intent::Adjust(from_step(change))
     }
 
     /// The intent that sets it in the middle of a drag.
     pub fn slide(&self, value: Value) -> Intent {
         let change = Change::to(Key::Param(self.spec), self.panes, value);
-        Intent::Slide(Box::new(change.until(Time::ZERO)))
+        Intent::Slide(from_step(change))
     }
+}
+
+fn from_step(change: Change) -> Box<Change> {
+    Box::new(Change {
+        is_from_step: true,
+        ..change.until(Time::ZERO)
+    })
 }
 
 impl LessonState {
@@ -101,5 +124,78 @@ impl LessonState {
         self.step_control().is_some_and(|control| {
             control.value != control.original || self.experiment.is_dragging()
         })
+    }
+
+    /// Whether the step has a slider, and nothing else has changed its run.
+    fn has_only_slider_changed(&self) -> bool {
+        let Some(control) = self.step_control() else {
+            return false;
+        };
+        let session = self.session();
+        let run = without_cursor(session);
+        let mut examined = self.experiment.slider.examined.borrow_mut();
+        examined.take_if(|(other, _)| *other != run);
+        let (_, is_only_change) = examined.get_or_insert_with(|| {
+            let key = Key::Param(control.spec);
+            let start = Some(Time::ZERO);
+            let restored = with_setting(session, key, control.panes, control.original, start);
+            (run, session.restores_step(restored))
+        });
+        *is_only_change
+    }
+
+    pub(super) fn step_moment(&self) -> Time {
+        Time::from_nanos(self.lesson().moment(self.session().step_index()).at)
+    }
+
+    /// Whether the cursor rests at the step's moment, after all the events of that instant.
+    fn is_at_step_moment(&self) -> bool {
+        let session = self.session();
+        !self.playback.is_playing()
+            && session.opens_at() == self.step_moment()
+            && session.run().steps == 0
+    }
+
+    /// What to say of the run, if it is the step's own but for the slider, and at the step's moment.
+    pub(super) fn step_wording(&self) -> Option<StepWording> {
+        let says = &self.offered_slider()?.says;
+        let pane = match self.step_control()?.panes {
+            Panes::Only(pane) => pane,
+            Panes::All => self.session().followed_pane(),
+        };
+        (self.is_at_step_moment() && self.has_only_slider_changed()).then(|| StepWording {
+            says: says.clone(),
+            pane,
+        })
+    }
+
+    /// Whether the reader has moved the slider, and then the cursor.
+    pub(crate) fn has_left_slider_moment(&self) -> bool {
+        self.experiment.slider.is_latest_control
+            && !self.is_at_step_moment()
+            && self.has_moved_slider()
+            && self.has_only_slider_changed()
+    }
+
+    /// The step's moment, if playing on would reach it and bring back the slider's result.
+    pub(crate) fn slider_stop(&self) -> Option<Time> {
+        let moment = self.has_left_slider_moment().then(|| self.step_moment())?;
+        (self.session().now() < moment).then_some(moment)
+    }
+
+    /// Notes which control is about to change a setting. The step's slider first brings the cursor
+    /// back to the step's moment, unless the reader has made the run their own.
+    pub(crate) fn note_control(&mut self, is_step_slider: bool) {
+        self.experiment.slider.is_latest_control = is_step_slider;
+        if !is_step_slider || self.is_at_step_moment() || !self.has_only_slider_changed() {
+            return;
+        }
+        let moment = self.step_moment();
+        self.stage_view.set_live(false);
+        self.playback.pause();
+        self.playback.change(|session| {
+            session.seek_when_recorded(moment);
+            session.deferring(|session| session.seek_entry(0, moment, None));
+        });
     }
 }

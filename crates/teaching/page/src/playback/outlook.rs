@@ -3,7 +3,9 @@
 
 use std::rc::Rc;
 
-use faultline_experiments::{Advice, Comparison, Outcome, Question, Summarise, Summary};
+use faultline_experiments::{
+    Advice, Comparison, Outcome, Question, StepWording, Summarise, Summary,
+};
 use faultline_session::Session;
 use faultline_sim::Time;
 
@@ -19,6 +21,7 @@ pub(crate) struct Outlook {
     after: Option<Outcome>,
     before: Option<Outcome>,
     question: Option<&'static Question>,
+    step: Option<StepWording>,
     summarise: Option<Summarise>,
     /// The latest complete result, which stays on the stage until the next one is ready.
     summary: Option<Rc<Summary>>,
@@ -79,6 +82,22 @@ impl Outlook {
         self.summarise = summarise;
     }
 
+    /// Whether the result is that of a step's slider, which ends at the step's moment.
+    pub fn is_of_step(&self) -> bool {
+        self.step.is_some()
+    }
+
+    /// Sets what a step's slider is to say, or `None` for any other change. Returns whether that is
+    /// new.
+    pub fn set_step(&mut self, step: Option<StepWording>) -> bool {
+        let is_new = self.step != step;
+        if is_new {
+            self.step = step;
+            self.freshness = Freshness::Changed;
+        }
+        is_new
+    }
+
     /// Starts on another run, and returns the outcome of the last one.
     pub fn replace(
         &mut self,
@@ -111,6 +130,7 @@ impl Outlook {
     pub fn restart(&mut self) {
         self.after = None;
         self.before = None;
+        self.step = None;
         self.advice = Advice::default();
         self.freshness = Freshness::Current;
     }
@@ -150,6 +170,7 @@ impl Outlook {
             after,
             before: self.before.as_ref(),
             question: self.question,
+            step: self.step.as_ref(),
             titles: &titles,
         });
         self.summary = Some(Rc::new(summary));

@@ -114,6 +114,8 @@ pub struct Change {
     /// A value applied from the start replaces the setting's mid-run changes up to this time;
     /// `None` means up to the cursor.
     pub(crate) until: Option<Time>,
+    /// Whether it comes from a step's own slider rather than from the tools.
+    pub(crate) is_from_step: bool,
 }
 
 impl Change {
@@ -135,6 +137,7 @@ impl Change {
             value,
             is_live: false,
             until: None,
+            is_from_step: false,
         }
     }
 

@@ -38,22 +38,15 @@ impl LessonState {
         if self.is_leading_in() && self.step_control().is_some() {
             self.finish_lead_in();
         }
+        if change.value.is_ok() {
+            self.note_control(change.is_from_step);
+        }
         let outcome = change.value.and_then(|value| {
-            let text = value.to_string();
             let revisable = change.is_live.then_some((key, panes, value));
             self.replay(revisable, |session| {
-                let adjusted = match key.command(session) {
-                    Some(prefix) => {
-                        let run =
-                            with_value_from_start(session, key, panes, &prefix, text, change.until);
-                        session.adjust_to(run)
-                    }
-                    None if key.spec().name == latency::PARAM => {
-                        session.adjust_to(with_latency(session, key, panes, value))
-                    }
-                    None => session.adjust(panes, &[(key.spec().name.to_owned(), text)]),
-                };
-                Ok(adjusted?.notice())
+                session.check_panes(panes)?;
+                let run = with_setting(session, key, panes, value, change.until);
+                Ok(session.adjust_to(run)?.notice())
             })
         });
         if let (Ok(()), Panes::Only(pane)) = (&outcome, panes) {
@@ -177,7 +170,27 @@ impl LessonState {
     }
 }
 
-fn without_cursor(session: &Session) -> Run {
+/// The session's run with another setting from the start, before its commands are adapted.
+pub(crate) fn with_setting(
+    session: &Session,
+    key: Key,
+    panes: Panes,
+    value: Value,
+    until: Option<Time>,
+) -> Run {
+    let text = value.to_string();
+    match key.command(session) {
+        Some(prefix) => with_value_from_start(session, key, panes, &prefix, text, until),
+        None if key.spec().name == latency::PARAM => with_latency(session, key, panes, value),
+        None => {
+            let mut run = session.edits();
+            run.set(panes, &[(key.spec().name.to_owned(), text)]);
+            run
+        }
+    }
+}
+
+pub(crate) fn without_cursor(session: &Session) -> Run {
     Run {
         at: 0,
         ..session.edits()

@@ -46,11 +46,11 @@ impl LessonState {
         }
     }
 
-    /// The time at which a resumed step or lead-in must stop for the next text to be true.
+    /// The time at which playback must stop for the next text to be true.
     fn next_narrated_moment(&self) -> Option<Time> {
         match self.walkthrough.onward(self.session()) {
             Onward::Skip(until) if until > self.session().now() => Some(until),
-            _ => self.lead_in_stop(),
+            _ => self.lead_in_stop().or_else(|| self.slider_stop()),
         }
     }
 

@@ -265,7 +265,11 @@ fn the_forward_button_carries_on_from_the_lessons_own_run() {
 fn a_slider_that_is_moved_during_the_lead_in_compares_both_panes() {
     let mut tab = Tab::just_opened(SHARDING);
     tab.wait(300).drag_in_step(10);
-    for words in ["10 nodes", "Modulo hashing", "Consistent hashing", "74.6%"] {
+    for words in [
+        "10 nodes",
+        "90.8% of the keys instead of 74.6%",
+        "9.2% instead of 24.6%",
+    ] {
         assert_says(tab.text(), words);
     }
     assert_eq!((tab.step(), tab.time().as_str()), (1, "2.0 s"));
@@ -274,12 +278,11 @@ fn a_slider_that_is_moved_during_the_lead_in_compares_both_panes() {
 #[test]
 fn the_sentence_leaves_out_a_pane_that_is_not_on_the_stage() {
     let mut tab = Tab::paused("#/03-balancing");
-    let control = tab.state.step_control().unwrap();
-    let sentence = tab.send(control.set("50")).rest().sentence();
-    assert_says(&sentence, "With 50 requests a second, the ");
+    let sentence = tab.seek(9_000).adjust("rate", "50").rest().sentence();
+    assert_says(&sentence, "With 50 requests a second, ");
     assert!(!sentence.contains("Least connections"), "{sentence}");
     let scope = tab.state.report_on_run().unwrap().scope;
-    assert_says(scope.unwrap(), "Counted up to 30");
+    assert_says(scope.unwrap(), "Over the first 30");
 }
 
 #[test]

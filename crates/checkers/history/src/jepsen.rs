@@ -289,7 +289,11 @@ pub fn read(text: &str, syntax: Syntax, options: &Options) -> Result<Recording, 
             calls.has_positional_keys = true;
             log::each(text, |line, event| calls.add(line, event)).map(|lines| {
                 skipped = lines;
-                "Jepsen log"
+                if log::is_from_jepsen(text) {
+                    "Jepsen log"
+                } else {
+                    "plain text"
+                }
             })
         }
     };

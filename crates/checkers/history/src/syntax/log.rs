@@ -30,12 +30,17 @@ pub fn is_event(line: &str) -> bool {
     Event::of(message(line)).is_some()
 }
 
+/// Whether Jepsen's logger wrote the text. Its history.txt is plain text like any other.
+pub fn is_from_jepsen(text: &str) -> bool {
+    LOGGERS.iter().any(|logger| text.contains(logger))
+}
+
 /// Visits every event with its line, and returns the lines that were skipped.
 pub fn each(
     text: &str,
     mut visit: impl FnMut(usize, Value) -> Result<(), String>,
 ) -> Result<Skipped, ReadError> {
-    let is_log = LOGGERS.iter().any(|logger| text.contains(logger));
+    let is_log = is_from_jepsen(text);
     let mut skipped = Skipped::default();
     for (number, line) in (1..).zip(text.lines()) {
         let message = message(line);

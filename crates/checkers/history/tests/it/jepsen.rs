@@ -45,9 +45,9 @@ fn every_spelling_of_a_history_gets_the_same_verdict() {
         ),
         ("Jepsen JSON", json.to_owned()),
         ("Jepsen JSON", format!("[{}]", json.replace('\n', ",\n"))),
-        ("Jepsen log", text.clone()),
+        ("plain text", text.clone()),
         (
-            "Jepsen log",
+            "plain text",
             with_prefix("\u{1b}[1;32m").replace('\n', "\u{1b}[0m\n"),
         ),
         (

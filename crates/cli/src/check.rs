@@ -74,8 +74,7 @@ pub struct Args {
     /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
     format: Plain,
-    /// Whether to exit with 1 if a counterexample is found, or with 3 if the search is inconclusive
-    /// for a reason other than --runs or --budget.
+    /// Whether to exit with 1 if a counterexample is found, or with 3 if the search is inconclusive.
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true)]
     #[arg(action = clap::ArgAction::Set, default_value_t = true, default_missing_value = "true")]
     exit_code: bool,
@@ -254,7 +253,7 @@ fn explore(
         Plain::Json => json::line(&report, out)?,
         Plain::Text => write_text(&report, out)?,
     }
-    if matches!(args.format, Plain::Text) && report.found == 0 && !untried.is_empty() {
+    if report.found == 0 && !untried.is_empty() {
         say(&format!(
             "note: no run gave the command {}; add it with --at or in a scenario",
             listed(&untried, "or")

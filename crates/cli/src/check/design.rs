@@ -4,7 +4,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_briefs::search::{Conclusion, DesignSearch, Doubt, Impact, Limits, Tried};
+use faultline_briefs::search::{Conclusion, DesignSearch, Impact, Limits, Tried};
 use faultline_course::Session;
 use faultline_course::explore::ExploreRequest;
 use rayon::prelude::*;
@@ -91,12 +91,9 @@ pub(super) fn check(
             }
         }
     }
-    // A search that is merely unfinished exits with 0, because scripts set `--runs` or `--budget`
-    // to keep it short and rely on its exit code.
-    let is_only_unfinished = findings.doubts() == [Doubt::Unfinished];
     Ok(ExitCode::from(match report.verdict {
         Conclusion::Broken if args.exit_code => 1,
-        Conclusion::Inconclusive if args.exit_code && !is_only_unfinished => 3,
+        Conclusion::Inconclusive if args.exit_code => 3,
         _ => 0,
     }))
 }

@@ -202,13 +202,14 @@ connection = [
 }
 
 #[test]
-fn a_short_check_claims_nothing_and_its_own_limits_do_not_fail_it() {
+fn a_short_check_claims_nothing_and_does_not_pass() {
     let folder = folder("design-short-checks");
-    let check =
-        "check studio --design shop.toml --set Users.rate=10 --set A.replication=sync --exit-code";
+    let check = "check studio --design shop.toml --set Users.rate=10 --set A.replication=sync";
     for (options, code) in [
-        ("--runs 1", 0),
-        ("--budget 1ms --runs 4", 0),
+        ("--runs 1", 3),
+        ("--runs 1 --exit-code=false", 0),
+        ("--budget 1ms", 3),
+        ("--budget 1ms --runs 4", 3),
         ("--runs 1 --set Users.writes=0", 3),
         ("--runs 8 --until 1ms", 3),
     ] {

@@ -83,15 +83,14 @@ fn parameters_commands_and_metrics_reach_the_program() {
 #[test]
 fn a_search_names_the_commands_that_it_never_gave() {
     let scratch = ring("protocol-untried");
-    let note = || {
-        scratch
-            .call("check ring --property one_token --runs 1 --until 3s --budget 30m")
-            .err
-    };
-    assert!(note().contains("no run gave the command pass-on;"));
+    let search = "check ring --property one_token --runs 1 --until 3s --budget 30m";
+    let note = |format: &str| scratch.call(&format!("{search} --format {format}")).err;
+    for format in ["text", "json"] {
+        assert!(note(format).contains("no run gave the command pass-on;"));
+    }
     let scenario = "\nscenario(\"An early pass\", \"500ms pass-on A\")\n";
     scratch.write(FILE, scratch.read(FILE) + scenario);
-    assert_eq!(note(), "");
+    assert_eq!(note("text"), "");
 }
 
 #[test]

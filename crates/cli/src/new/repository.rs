@@ -66,11 +66,13 @@ pub fn start(
     writeln!(
         out,
         "To publish it:\n\
-         1. Push the folder to GitHub. Until step 2, the workflow fails with a reminder.\n\
+         1. Push the folder to a private repository on GitHub, because it will hold your solutions \
+         and notes. Until step 2, the workflow fails with a reminder.\n\
          2. Choose Settings, Pages, Source: GitHub Actions.\n\
          3. Choose Actions, Pages, Run workflow, or push again.\n\
          The workflow needs the published release {RELEASE} of {}.\n\
-         A private repository needs GitHub Pro, Team or Enterprise.",
+         Pages in a private repository needs GitHub Pro, Team or Enterprise; without those, push \
+         only the output of `faultline site` to a public one.",
         releases.0
     )?;
     Ok(ExitCode::SUCCESS)

@@ -108,8 +108,15 @@ impl Assembly {
         // its solution must be withheld too.
         let mut private = unedited.as_ref().map_or(&course, |(_, all)| all).clone();
         (private.lessons).retain(|lesson| slugs.contains(&lesson.slug));
-        let mut withheld =
-            solutions::withhold(&mut course, &private, &mut playgrounds, runner, cache);
+        let secret = selection.private_slugs();
+        let mut withheld = solutions::withhold(
+            &mut course,
+            &private,
+            &secret,
+            &mut playgrounds,
+            runner,
+            cache,
+        );
         withheld.has_edited_notes = has_edited_notes;
         solutions::withhold_debriefs(&mut selection, &mut course, &private, &mut withheld);
         let goals = solutions::goal_files(&selection, &course, &mut withheld);

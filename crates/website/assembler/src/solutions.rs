@@ -42,9 +42,11 @@ pub struct Withheld {
 
 /// Takes the solutions and notes out of those lessons of a course that `original` has unedited. The
 /// playgrounds lose their solutions only if that is every lesson, since they are built in.
+/// `secret` names the lessons whose solutions are not public elsewhere.
 pub fn withhold(
     course: &mut Course,
     original: &Course,
+    secret: &BTreeSet<String>,
     playgrounds: &mut Playgrounds,
     runner: &dyn Runner,
     cache: &Cache,
@@ -52,6 +54,7 @@ pub fn withhold(
     let exercises = Exercise::all(original);
     let mut filter = Filter {
         exercises: &exercises,
+        secret,
         runner,
         cache,
         withheld: Withheld::default(),
@@ -82,6 +85,7 @@ pub fn withhold(
 
 struct Filter<'a> {
     exercises: &'a [Exercise],
+    secret: &'a BTreeSet<String>,
     runner: &'a dyn Runner,
     cache: &'a Cache,
     withheld: Withheld,
@@ -159,9 +163,11 @@ impl<'a> Filter<'a> {
         places.retain(|(_, program)| protocol.is_empty() || **program != protocol);
         for (place, program) in places {
             // An exercise needs its starting program, so keep that even if it passes another
-            // lesson's tests.
+            // lesson's tests, provided that anyone can look up that lesson's solution.
             let is_start = starts.contains(program);
-            let is_fatal = |exercise: &Exercise| !is_start || exercise.lesson == slug;
+            let is_fatal = |exercise: &Exercise| {
+                !is_start || exercise.lesson == slug || self.secret.contains(&exercise.lesson)
+            };
             let solved = self.exercise_copied_in(program);
             if let Some(solved) =
                 solved.or_else(|| self.exercise_passed_by(&system, program, is_fatal))
@@ -216,13 +222,19 @@ impl<'a> Filter<'a> {
 
     /// The program that an exercise starts from, or an earlier one if that is itself a solution.
     fn starter(&self, exercise: &'a Exercise) -> &'a str {
+        let solves = |other: &Exercise, program: &str| {
+            other.is_copied_in(program)
+                || self.secret.contains(&other.lesson)
+                    && other.accepts(exercise.system(), program, self.runner, self.cache)
+        };
         let mut starter = exercise.starter.as_str();
         for earlier in self.exercises.iter().rev() {
-            if earlier.is_copied_in(starter) {
+            if solves(earlier, starter) {
                 starter = &earlier.starter;
             }
         }
-        self.exercise_copied_in(starter).map_or(starter, |_| "")
+        let is_solution = self.exercises.iter().any(|other| solves(other, starter));
+        if is_solution { "" } else { starter }
     }
 
     /// The solved exercise's starting program, under a comment that explains it.

@@ -54,6 +54,10 @@ impl Exercise {
         })
     }
 
+    pub fn system(&self) -> &str {
+        &self.suite.system
+    }
+
     /// Whether a program contains the solution, whatever its comments and whatever else it has.
     pub fn is_copied_in(&self, program: &str) -> bool {
         let program = lines(program);

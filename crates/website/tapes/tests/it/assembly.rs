@@ -197,6 +197,36 @@ fn a_prepared_cache_serves_another_title_and_wording_with_or_without_solutions()
     assert_eq!(entries(&writable), 10);
 }
 
+/// Lesson 22 starts from a program that passes lesson 21, although it is no copy of its solution.
+#[test]
+fn a_starter_that_passes_an_authors_own_exercise_is_withheld() {
+    const PASSING_LINE: &[u8] = b"workers = [Worker(db) for _ in range(5)]";
+    let slugs = ["21-five-workers", "22-bottleneck"].map(String::from);
+    let cache = Cache::new(&FileSystem, Some(scratch("passing-starter")));
+    let published = |files: author::Files| {
+        let mut selection = Selection::new(files, built_in());
+        selection.keep_only(&slugs).unwrap();
+        let course = selection.compile().unwrap();
+        let assembly = Assembly::without_solutions(&selection, course, None, &engine(), &cache);
+        let mut files = assembly.files().values();
+        let has_line = files.any(|file| {
+            let mut windows = file.windows(PASSING_LINE.len());
+            windows.any(|window| window == PASSING_LINE)
+        });
+        let mut warnings = assembly.warnings().iter();
+        let is_warned = warnings.any(|warning| warning.contains("passes the tests"));
+        (has_line, is_warned)
+    };
+    // The built-in solutions are public anyway.
+    assert_eq!(published(built_in()), (true, true));
+
+    let mut own = built_in();
+    own.get_mut("21-five-workers/tests.toml")
+        .unwrap()
+        .push_str("# Our own.\n");
+    assert_eq!(published(own), (false, false));
+}
+
 #[test]
 fn the_cache_forgets_the_oldest_versions_of_the_code() {
     let cache = scratch("versions");

@@ -151,6 +151,17 @@ fn the_guides_work_in_any_lesson() {
 }
 
 #[test]
+fn a_lone_simulation_that_outlasts_its_test_is_told_to_raise_its_rate() {
+    let folder = Scratch::new("slowest-rate");
+    folder.write("slow.py", "Simulation(Worker(Database())).run(1)\n");
+    let reply = folder.call("grade 20-one-server slow.py --format csv");
+    assert!(
+        reply.code == 1 && reply.out.contains("Try a higher rate."),
+        "{reply:?}"
+    );
+}
+
+#[test]
 fn the_proposals_program_runs_as_written() {
     let folder = Scratch::new("proposal");
     folder.write(

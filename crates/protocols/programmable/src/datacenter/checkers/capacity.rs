@@ -33,9 +33,11 @@ pub fn keeps_up(lab: &Lab, min_rate: f64) -> Result<(), Breach> {
     let attempt = attempts.min_by(|a, b| a.rate.total_cmp(&b.rate));
     let attempt = attempt.unwrap_or(last);
     let Some(ended) = attempt.ended else {
-        return Err(Breach::new(
-            "The last simulation was still running when the test ended. Remove the earlier ones.",
-        ));
+        return Err(Breach::new(if run.system.attempts.len() == 1 {
+            "The simulation was still sending its requests when the test ended. Try a higher rate."
+        } else {
+            "The last simulation was still running when the test ended. Remove the earlier ones."
+        }));
     };
     if attempt.survived() {
         return Ok(());

@@ -1,6 +1,7 @@
 //! An experiment on the page: the sentence on its result, and a step's slider.
 
 use faultline_experiments::{Sentence, Violation};
+use faultline_page::controls::ticks;
 use faultline_page::experiment::{Report, StepControl};
 use faultline_page::settings::value_label;
 use faultline_session::Session;
@@ -19,8 +20,6 @@ use crate::workspace::slider::{self, Slider};
 
 const SLIDER_ID: &str = "step-slider";
 const FIELD_ID: &str = "step-value";
-/// The most slider stops that have room for labels.
-const TICKS_MAX: usize = 10;
 const LOAD_FAILED: &str = "The value could not be set. Check your connection and try again.";
 
 impl PageView<'_> {
@@ -86,7 +85,7 @@ impl PageView<'_> {
         let props = slider::Props {
             id: Some(SLIDER_ID.into()),
             label: control.label.clone().into(),
-            has_ticks: control.track.stops().len() <= TICKS_MAX,
+            has_ticks: true,
             ..slider(
                 &self.workspace,
                 spec,
@@ -103,8 +102,12 @@ impl PageView<'_> {
             number => number_field(el("input").id(FIELD_ID), FIELD_ID, spec, number, &set)
                 .set("aria-label", format!("{}, as a number", control.label)),
         };
+        // The value has room for any stop, so that the track keeps its length during a drag.
+        let widths = props.stops.iter().map(|stop| ticks::width(stop));
+        let widest = widths.fold(ticks::width(&props.reading), f32::max);
         let slider = el("div")
             .class("step-slider")
+            .set("style", format!("--widest:{widest}em"))
             .child(el("label").set("for", SLIDER_ID).text(control.label))
             .child(html! { <Slider ..props /> })
             .child(value);

@@ -19,10 +19,15 @@ pub fn has_read_still() -> bool {
 pub fn step_text(text: &[Inline], step: &Step) -> El {
     let text = prose::trusted_html(format!("<bdi>{}</bdi>", html::marked(text)));
     let visible = el("p").class("say").id("say").child(text);
+    instead_of(el("div").child(visible), step)
+}
+
+/// Shows something in the space of a step's whole text.
+pub fn instead_of(visible: El, step: &Step) -> El {
     let full_text = el("p").class("say").child(prose::sentence(step));
     el("div")
         .class("told interim")
-        .child(el("div").child(visible))
+        .child(visible)
         .child(el("div").class("reserved").child(full_text))
 }
 

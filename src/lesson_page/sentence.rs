@@ -47,6 +47,19 @@ impl PageView<'_> {
                 .child_some(narration.offers_why.then(|| self.why(step)))
                 .child_some(summary),
         };
+        // A moved slider's sentence takes the place of the step's text and feedback. They keep their
+        // space, so that the stage stands still.
+        let keeps_space = self.state.has_moved_slider() && self.state.panels().open().is_none();
+        let (preface, step_text) = if keeps_space {
+            let feedback = self.answer_feedback(narration.step);
+            let step_text = interim::instead_of(el("div").child(step_text), step);
+            (
+                feedback.map(|line| line.flag("data-reserved", true)),
+                step_text,
+            )
+        } else {
+            (preface, step_text)
+        };
         let step_text = step_text.child_some(self.refusal());
         let presenter_action = narration.presenter_action.map(|(text, press)| {
             button_of("back", text)

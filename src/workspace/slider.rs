@@ -3,13 +3,18 @@
 use std::rc::Rc;
 
 use faultline_page::controls::slider::stop_after_nudge;
-use web_sys::HtmlInputElement;
+use faultline_page::controls::ticks::{self, Tick};
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use super::canvas::letters;
+use super::watch::SizeWatch;
 use crate::app::el::{El, el};
 
 /// The range input's units per stop. A typed value may lie between two stops.
 const UNITS: f64 = 100.0;
+/// The thumb's width in ems of the ticks' font, to within a few pixels; see `experiment.css`.
+const THUMB_EMS: f32 = 1.5;
 const KEYS: [&str; 8] = [
     "ArrowLeft",
     "ArrowRight",
@@ -35,7 +40,7 @@ pub struct Props {
     /// The place of the value that the reader started from, if the thumb has left it.
     #[prop_or_default]
     pub origin: Option<f64>,
-    /// Whether the stops are named beneath the track.
+    /// Whether the stops are named beneath the track, as far as there is room.
     #[prop_or_default]
     pub has_ticks: bool,
     /// Whether only the last stop of a gesture is reported, for settings that are slow to apply.
@@ -56,6 +61,8 @@ pub enum Msg {
     /// The input's `change` event, which a held key fires at every repeat.
     Commit,
     Release,
+    /// The row of ticks, or its font, has another size.
+    Resize,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -72,6 +79,10 @@ pub struct Slider {
     follows_pointer: bool,
     /// The latest stop of the current gesture.
     reached: Option<usize>,
+    ticks: NodeRef,
+    /// The width of the row of ticks, in ems.
+    ticks_width: f32,
+    ticks_watch: Option<SizeWatch>,
 }
 
 impl Slider {
@@ -162,6 +173,10 @@ impl Component for Slider {
             Msg::Pick(stop) => self.slide(props, stop),
             Msg::Commit if self.grip == Some(Grip::Key) => return false,
             Msg::Commit | Msg::Release => self.release(props),
+            Msg::Resize => {
+                let ems = |row: Element| f64::from(row.client_width()) / letters(&row);
+                self.ticks_width = self.ticks.cast().map_or(0.0, ems) as f32;
+            }
         }
         // Re-rendering snaps the thumb back to a stop.
         true
@@ -178,18 +193,21 @@ impl Component for Slider {
             .and_then(|stop| props.stops.get(stop))
             .map(|label| el("b").class("bubble").text(label.clone()));
         // The ticks need no keyboard support, because the input itself has it.
-        let tick = |(stop, label): (usize, &String)| {
+        let chosen = (props.position.fract() == 0.0).then_some(props.position as usize);
+        let tick = |Tick { stop, left, right }| {
             el("span")
-                .class_if("notch", stop as f64 == props.position, "chosen")
-                .set("style", at(stop as f64))
+                .class_if("notch", Some(stop) == chosen, "chosen")
+                .set("style", format!("left:{left}em;width:{}em", right - left))
                 .on_click(ctx.link().callback(move |_| Msg::Pick(stop)))
-                .text(label.clone())
+                .text(props.stops[stop].clone())
         };
         let ticks = props.has_ticks.then(|| {
+            let shown = ticks::thinned(&props.stops, chosen, self.ticks_width, THUMB_EMS);
             el("div")
                 .class("ticks")
+                .node(&self.ticks)
                 .set("aria-hidden", "true")
-                .children(props.stops.iter().enumerate().map(tick))
+                .children(shown.into_iter().map(tick))
         });
         el("div")
             .class_if("rail", props.origin.is_some(), "moved")
@@ -199,6 +217,18 @@ impl Component for Slider {
             .child_some(preview)
             .child_some(ticks)
             .into()
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        let Some(row) = self.ticks.cast::<Element>() else {
+            self.ticks_watch = None;
+            return;
+        };
+        if self.ticks_watch.is_none() {
+            let link = ctx.link().clone();
+            let watch = SizeWatch::new(move || link.send_message(Msg::Resize));
+            self.ticks_watch = watch.inspect(|watch| watch.add(&row));
+        }
     }
 
     /// A slider that disappears in mid-gesture must not leave the page waiting for its release.

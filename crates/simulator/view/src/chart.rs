@@ -256,6 +256,10 @@ impl Chart {
             list.omit(self.title());
             return None;
         };
+        if layout.header != layout::Header::Whole {
+            list.omit(&format!("the heading or key of {}", self.title()));
+        }
+        list.has_graphic = true;
         paint::shapes(self, &layout, list);
         visibility::check(self, &layout, &sizes, list);
         let focus = Focus {

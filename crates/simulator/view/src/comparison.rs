@@ -1,7 +1,7 @@
 //! A run's results beside those of an earlier run. Internal: it may change in any release.
 
 use crate::panel::{Tone, View};
-use crate::picture::{Block, Content, Run, Text};
+use crate::picture::{Block, Content, Run, Text, either};
 
 /// The longest headline note that includes its circumstance, such as "with a fanout of 1". A longer
 /// note omits that part, because it would squeeze the headline's figure.
@@ -61,12 +61,10 @@ impl Headline {
     /// A view's headline; `None` if it has no large figure.
     pub fn of(view: &View) -> Option<Self> {
         let (figure, words) = first_figure(&view.headline)?;
-        let first = plain(words.runs.get(..1)?);
-        let subject = first.split([';', ':', '(']).next()?.split(", ").next()?;
         Some(Self {
             figure: plain(&figure.runs),
             words: plain(&words.runs),
-            subject: subject.trim_end_matches([' ', ',']).to_owned(),
+            subject: subject(words)?.words.to_string(),
         })
     }
 
@@ -117,7 +115,17 @@ fn plain(runs: &[Run]) -> String {
     words.join(" ")
 }
 
-fn first_figure(block: &Block) -> Option<(&Text, &Text)> {
+/// The start of a figure's caption, up to the first change of style or punctuation.
+pub(crate) fn subject(caption: &Text) -> Option<Run> {
+    let first = plain(caption.runs.get(..1)?);
+    let words = first.split([';', ':', '(']).next()?.split(", ").next()?;
+    Some(Run {
+        words: words.trim_end_matches([' ', ',']).into(),
+        ..caption.runs[0].clone()
+    })
+}
+
+pub(crate) fn first_figure(block: &Block) -> Option<(&Text, &Text)> {
     match &block.content {
         Content::Figure(figure, words) => Some((figure, words)),
         Content::Grid(grid) => grid.blocks.iter().find_map(first_figure),
@@ -126,9 +134,9 @@ fn first_figure(block: &Block) -> Option<(&Text, &Text)> {
     }
 }
 
-/// Puts the note on a line of its own after the figure's words, and before any further figure,
-/// which it would otherwise seem to be about.
-fn insert_note(runs: &mut Vec<Run>, note: &str) {
+/// Puts the note and its `separator` after the figure's words, and before any further figure, which
+/// it would otherwise seem to be about.
+fn insert_note(runs: &mut Vec<Run>, separator: &str, note: &str) {
     let grey = |words: String| Run {
         words: words.into(),
         tone: Tone::Muted,
@@ -143,16 +151,21 @@ fn insert_note(runs: &mut Vec<Run>, note: &str) {
             .then(|| (index, head.to_owned(), tail.to_owned()))
     });
     let Some((index, head, tail)) = line_end else {
-        return runs.push(grey(format!("\n{note}")));
+        return runs.push(grey(format!("{separator}{note}")));
     };
     let [head, tail] = [head, tail].map(|words| Run {
         words: words.into(),
         ..runs[index].clone()
     });
-    runs.splice(index..=index, [head, grey(format!("\n{note}\n")), tail]);
+    runs.splice(
+        index..=index,
+        [head, grey(format!("{separator}{note}\n")), tail],
+    );
 }
 
-/// Adds a grey line to the first figure of each alternative; returns whether there was one.
+/// Adds a grey note to the first figure of each alternative; returns whether there was one. The note
+/// gets a line of its own only if the picture can spare one. Otherwise it shares a line or, failing
+/// that, replaces the caption's details.
 fn add_note(block: &mut Block, note: &str) -> bool {
     // Set an explicit text alternative, so that a semicolon separates the note where the picture
     // has only a line break.
@@ -166,7 +179,18 @@ fn add_note(block: &mut Block, note: &str) -> bool {
     }
     match &mut block.content {
         Content::Figure(_, words) => {
-            insert_note(&mut words.runs, note);
+            let brief = subject(words).into_iter().collect();
+            let whole = words.runs.clone();
+            let forms = [(whole.clone(), "\n"), (whole, "  "), (brief, "\n")];
+            let forms = forms.map(|(mut runs, separator)| {
+                insert_note(&mut runs, separator, note);
+                let mut form = block.clone();
+                if let Content::Figure(_, words) = &mut form.content {
+                    words.runs = runs;
+                }
+                form
+            });
+            *block = either(forms).wide(1.0);
             true
         }
         Content::Grid(grid) => grid.blocks.iter_mut().any(|child| add_note(child, note)),

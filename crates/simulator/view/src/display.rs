@@ -34,6 +34,9 @@ pub struct DisplayList {
     /// The first dimension of the data that was drawn too small to see, if any.
     #[serde(skip)]
     pub(crate) tiny_dimension: Option<TinyDimension>,
+    /// Whether a block other than text was painted at a visible size.
+    #[serde(skip)]
+    pub(crate) has_graphic: bool,
     /// The ascending indices of the shapes that plotters drew for a chart.
     #[serde(skip)]
     series: Vec<usize>,
@@ -77,6 +80,7 @@ impl DisplayList {
         self.targets.clear();
         self.omitted.clear();
         self.tiny_dimension = None;
+        self.has_graphic = false;
         self.series.clear();
         self.pivot = None;
     }

@@ -1,4 +1,4 @@
-//! Finds text in a painted picture that a reader could not read, and data too small to see.
+//! Finds text in a painted picture that a reader could not read, and data too small to see or missing.
 //!
 //! Layout follows the size of the canvas, so a picture may run out of room. The blocks of a result
 //! and the pen of a mechanism both record what does not fit, and a native test fails on it.
@@ -65,6 +65,15 @@ pub fn tiny_data(list: &DisplayList) -> Option<String> {
     Some(format!("{subject} is only {pixels:.1} px"))
 }
 
+/// A sentence saying so if painted results have only text: no chart, dots, track or drawing.
+///
+/// This is separate from [`faults`] because a system's results may be just a table.
+#[doc(hidden)]
+#[must_use]
+pub fn missing_chart(list: &DisplayList) -> Option<String> {
+    (!list.has_graphic).then(|| "the chart is missing".to_owned())
+}
+
 /// A length that decides whether data can be seen.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Dimension {
@@ -99,6 +108,15 @@ pub(crate) struct TinyDimension {
 }
 
 impl DisplayList {
+    /// Whether a chart is too low for its data to be seen.
+    pub(crate) fn has_flat_chart(&self) -> bool {
+        let dimension = self.tiny_dimension.map(|tiny| tiny.dimension);
+        matches!(
+            dimension,
+            Some(Dimension::PlotHeight | Dimension::LaneHeight)
+        )
+    }
+
     /// Records a length for [`tiny_data`] if it is too small.
     pub(crate) fn check_size(&mut self, dimension: Dimension, length: f32, sizes: &Sizes) {
         let pixels = length * SMALLEST_TEXT / sizes.smallest;

@@ -68,7 +68,8 @@
 //!   and their containers share the remaining space, equally unless [`Block::wide`] or
 //!   [`Block::high`] gives them weights. If space is short, [`Block::optional`] blocks are dropped
 //!   first, a row that [`wraps`](Block::wraps) becomes a column, and [`either`] uses its next
-//!   alternative.
+//!   alternative. A pane's title and headline shrink to a line before its chart is lost, so a chart
+//!   needs no text as its last alternative.
 //! - **Names** connect blocks. [`Block::named`] lets links, bands and pointers refer to a block,
 //!   and [`Block::node`] also makes it a target for the pointer and the keyboard.
 //! - **Colours** are roles. [`Tone::Series`](crate::Tone::Series) identifies a node or a series,
@@ -83,6 +84,7 @@ mod dots;
 mod drawing;
 mod figure;
 mod frame;
+mod head;
 mod layout;
 mod letters;
 mod marks;

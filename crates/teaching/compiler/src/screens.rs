@@ -57,6 +57,16 @@ pub const SCREENS: [Screen; 6] = [
     screen("presenter", (794.0, 560.0), 270.0, 1.13),
 ];
 
+/// The smallest stages of a step that has a slider: in windows of 1366x680, 390x664 and 360x640, and
+/// in presenter mode at 1280x720.
+#[doc(hidden)]
+pub const SLIDER_SCREENS: [Screen; 4] = [
+    SCREENS[0],
+    screen("low phone", (358.0, 358.0), 292.0, 1.0),
+    screen("small phone", (347.0, 347.0), 292.0, 1.0),
+    SCREENS[5],
+];
+
 /// One painted canvas of a stage.
 pub struct Canvas {
     /// "mechanism", or the id of the pane whose result it is.

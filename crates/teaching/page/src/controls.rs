@@ -3,4 +3,5 @@
 pub mod slider;
 pub mod stepper;
 pub mod stops;
+pub mod ticks;
 pub mod usage;

@@ -47,10 +47,15 @@ impl LessonState {
     }
 
     /// The heading that is currently hidden, for a step that has two: one while it plays (or during
-    /// the lead-in) and one at rest. The page reserves space for it, so that the picture does not
-    /// move when they swap.
+    /// the lead-in) and one at rest, which a moved slider replaces. The page reserves space for it,
+    /// so that the picture does not move when they swap.
     pub fn reserved_heading(&self) -> Option<String> {
-        if let Some(step) = self.playing_step() {
+        let changed_step = || {
+            self.session()
+                .current_step()
+                .filter(|_| self.has_moved_slider())
+        };
+        if let Some(step) = self.playing_step().or_else(changed_step) {
             return Some(unbroken(&step.event));
         }
         let lesson = self.lesson();

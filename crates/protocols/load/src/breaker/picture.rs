@@ -7,7 +7,7 @@ use faultline_runtime::text::grouped;
 use faultline_sim::{NodeId, Time};
 use faultline_view::chart::{Axis, Chart, Line, Stretch, number};
 use faultline_view::display::Dash;
-use faultline_view::picture::{Block, Picture, chart, either, figure, text};
+use faultline_view::picture::{Block, Picture, chart, either, figure};
 use faultline_view::{Label, Panel, Tone, View};
 
 use super::circuit_breaker::State;
@@ -60,11 +60,9 @@ pub(super) fn view(run: &Scene<Breaker>) -> View {
         Measure::Failures => (single_client_headline(&report), single_client_charts(run)),
         _ => (crowd_headline(&report), crowd_charts(run, &report)),
     };
-    let [ok, sent] = ["ok", "attempts"].map(|name| grouped(run.counter(name)));
-    let brief = text(format!("{ok} of {sent} attempts have succeeded."));
     View {
         headline,
-        stage: Picture::new(either(layouts.into_iter().chain([brief]))),
+        stage: Picture::new(either(layouts)),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
         panels: vec![last_calls(run)],

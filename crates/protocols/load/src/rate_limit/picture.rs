@@ -94,33 +94,23 @@ fn passed_label(run: &Scene<RateLimit>) -> &'static str {
     }
 }
 
-/// The most demanding user's rates, above everybody's running totals. A small pane has only counts.
+/// The most demanding user's rates, above everybody's running totals. A small pane has only dots.
 fn stage(run: &Scene<RateLimit>) -> Picture {
-    let totals = |(name, id): (Label, NodeId)| {
-        let [_, allowed, rejected] = tally(run, &name);
-        let title = text(client_title(id)).strong().node(name).and(":");
-        let passed = title
-            .and(format!(" {}\u{a0}passed", grouped(allowed)))
-            .tone(PASSED);
-        match rejected {
-            0 => passed,
-            many => passed
-                .and(",")
-                .and(format!(" {}\u{a0}rejected", grouped(many)))
-                .tone(Tone::Bad),
-        }
-    };
     let client = demanding_client(run);
     let main = rates(run, client);
     let detail = running_totals(run);
     let [.., good_rejected] = tally(run, &run.name(GOOD));
     let layout = if good_rejected > 0 {
         let boxes = clients(run).map(|(_, id)| outcomes(run, id).boxed());
-        either([if_tall(stacked(main, [detail])), column(boxes)])
+        either([
+            if_tall(stacked(main, [detail])),
+            column(boxes),
+            outcomes(run, GOOD),
+        ])
     } else {
         either([with_detail(main, Some(detail)), outcomes(run, client)])
     };
-    Picture::new(either([layout, column(clients(run).map(totals)).gap(0.3)]))
+    Picture::new(layout)
 }
 
 /// A dot for each of a client's requests.

@@ -93,12 +93,10 @@ fn stage(run: &Scene<Registry>) -> Picture {
         (listed as u64, "listed", LISTED),
         (running as u64, "running", Tone::Ink),
     ]);
-    let brief = text(format!("Nodes: {listed} listed, {running} running"));
-    Picture::new(either(full.into_iter().chain([
-        if_tall(chart(counts(run))),
-        compact,
-        brief,
-    ])))
+    Picture::new(either(
+        full.into_iter()
+            .chain([if_tall(chart(counts(run))), compact]),
+    ))
 }
 
 /// An empty chart with room for the whole of a playground's run.

@@ -133,7 +133,7 @@ fn totals(run: &Scene<Rpc>) -> Picture {
         "execution",
         "executions",
     );
-    let brief = text(match table {
+    let caption = text(match table {
         Some(_) => format!("Server: {executions}, {cached} cached"),
         None => format!("Server: {executions}"),
     });
@@ -149,7 +149,7 @@ fn totals(run: &Scene<Rpc>) -> Picture {
     counts.retain(|(count, ..)| *count > 0);
     // Acknowledgements keep the table at one reply for each client, which is not worth a chart.
     let table = table.filter(|_| run.config().keep != Retention::UntilSeen);
-    let full = column([if_tall(stacked(outcomes, table)), brief.clone()]).gap(0.2);
+    let full = column([if_tall(stacked(outcomes, table)), caption]).gap(0.2);
     let compact = (!counts.is_empty()).then(|| heaps(&counts));
-    Picture::new(either([full].into_iter().chain(compact).chain([brief])))
+    Picture::new(either([full].into_iter().chain(compact)))
 }

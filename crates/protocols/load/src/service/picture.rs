@@ -57,13 +57,11 @@ pub(super) fn view(run: &Scene<Service>) -> View {
         Measure::Queues | Measure::Tail => text("p95: only 1 request in 20 is slower."),
         _ => Block::default(),
     };
-    let [ok, sent] = ["requests_ok", "requests_sent"].map(|name| grouped(run.counter(name)));
-    let brief = text(format!("{ok} of {sent} requests have succeeded."));
     let (cluster, flow) = mechanism::build(run, &members);
     View {
         headline,
         legend,
-        stage: Picture::new(either([charts, brief])),
+        stage: Picture::new(charts),
         cluster,
         mechanism: Mechanism::new(flow),
         panels: vec![match measure {

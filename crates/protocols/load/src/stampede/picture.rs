@@ -5,7 +5,7 @@ use faultline_runtime::panels::{seconds, stretch, table};
 use faultline_runtime::text::{counted, grouped};
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::chart::{Axis, Chart, Line};
-use faultline_view::picture::{Block, Picture, either, figure, text};
+use faultline_view::picture::{Block, Picture, either, figure};
 use faultline_view::plural::noun_for;
 use faultline_view::{Label, Tone, View};
 
@@ -21,19 +21,13 @@ const LOG_ROWS: usize = 8;
 pub(super) fn view(run: &Scene<Stampede>) -> View {
     let is_steady = run.config().asks == Traffic::Again;
     let latency = is_steady.then(|| waiting_time(run));
-    let waiting = counted(
-        run.system.waiting.value().into(),
-        "request is",
-        "requests are",
-    );
-    let brief = text(format!("{waiting} waiting for the database."));
     let queries = heaps(&[(run.counter("db_queries"), "sent to the database", QUERY)]);
     let columns = [("time (s)", true), ("source", false), ("event", false)];
     let earlier = run.log().len().saturating_sub(LOG_ROWS);
     let rows = run.log().skip(earlier).map(log_row);
     View {
         headline: headline(run),
-        stage: Picture::new(either([with_detail(backlog(run), latency), queries, brief])),
+        stage: Picture::new(either([with_detail(backlog(run), latency), queries])),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
         panels: vec![table("At the application", columns, rows)],

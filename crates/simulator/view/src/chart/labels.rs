@@ -1,6 +1,6 @@
 //! Writes a chart's text, so that no label covers another.
 
-use super::layout::{Layout, SAMPLE};
+use super::layout::{Header, Layout, SAMPLE};
 use super::{Chart, Stretch};
 use crate::display::{Anchor, Bounds, Family, Point, Rect, Stroke, TargetKind};
 use crate::measure;
@@ -9,7 +9,9 @@ use crate::panel::Tone;
 
 pub(super) fn write(chart: &Chart, layout: &Layout, pen: Pen) {
     let mut labels = Labels { chart, layout, pen };
-    labels.heading();
+    if layout.header != Header::Nothing {
+        labels.heading();
+    }
     labels.horizontal_axis();
     labels.lanes();
     labels.vertical_axis();

@@ -104,8 +104,17 @@ pub(super) struct Key<'a> {
     pub sample: Sample,
 }
 
+/// The rows above a plot. They are given up before the plot is.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Header {
+    Whole,
+    WithoutKey,
+    Nothing,
+}
+
 pub(super) struct Layout<'a> {
     pub within: Rect,
+    pub header: Header,
     pub plot: Plot,
     /// The rectangle around all lanes. The horizontal axis runs along its lower edge.
     pub lanes: Rect,
@@ -218,6 +227,18 @@ impl Chart {
 impl<'a> Layout<'a> {
     /// Lays out a chart; `None` if there is no room for a plot.
     pub fn new(chart: &'a Chart, within: Rect, sizes: Sizes, shared: Margins) -> Option<Self> {
+        [Header::Whole, Header::WithoutKey, Header::Nothing]
+            .into_iter()
+            .find_map(|header| Self::with_header(chart, within, sizes, shared, header))
+    }
+
+    fn with_header(
+        chart: &'a Chart,
+        within: Rect,
+        sizes: Sizes,
+        shared: Margins,
+        header: Header,
+    ) -> Option<Self> {
         let text = text_style(sizes);
         let (x, x_ticks) = chart
             .x
@@ -227,6 +248,7 @@ impl<'a> Layout<'a> {
         y_ticks.retain(|_| chart.has_values());
         let mut layout = Self {
             within,
+            header,
             plot: Plot { area: within, x, y },
             lanes: within,
             lane_height: 0.0,
@@ -287,8 +309,12 @@ impl<'a> Layout<'a> {
         self.plot.area = within.split_left(left).1.split_right(right).0;
 
         let mut keys = self.keys(chart);
+        keys.retain(|_| self.header == Header::Whole);
         let content_bottom = self.place_lanes_key(chart, &mut keys);
-        let mut top = self.place_heading(chart, keys);
+        let mut top = match self.header {
+            Header::Nothing => within.y,
+            _ => self.place_heading(chart, keys),
+        };
         // A time axis is named at the end of its ticks, and any other in a row of its own.
         let has_label_row = !chart.x.is_time && !chart.x.label.is_empty();
         let bottom = content_bottom - row * if has_label_row { 2.35 } else { 1.25 };

@@ -18,6 +18,29 @@ impl Block {
         }
     }
 
+    /// Whether it draws something other than plain text, apart from what its children draw.
+    pub(super) fn is_graphic(&self) -> bool {
+        match &self.content {
+            Content::Dots(dots) => !dots.is_one(),
+            Content::Drawing(drawing) => {
+                self.as_chart().is_some() || !drawing.shapes.shapes().is_empty()
+            }
+            Content::Track(_) | Content::Places(_) | Content::Cluster(_) => true,
+            Content::Text(_) => self.frame.encloses(),
+            _ => false,
+        }
+    }
+
+    /// Whether it, or any alternative in it, has a graphic that is not optional.
+    pub(super) fn needs_graphic(&self) -> bool {
+        let children: &[Self] = match &self.content {
+            Content::Grid(grid) => &grid.blocks,
+            Content::Either(blocks) => blocks,
+            _ => &[],
+        };
+        !self.optional && (self.is_graphic() || children.iter().any(Self::needs_graphic))
+    }
+
     fn collect_charts<'a>(&'a self, charts: &mut Vec<&'a Chart>) {
         let blocks = match &self.content {
             Content::Grid(grid) => &grid.blocks,

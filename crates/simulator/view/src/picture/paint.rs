@@ -187,6 +187,11 @@ fn paint_layout<'a>(
 ) {
     let first_shape = list.shapes().len();
     check_dots(&layout, shared, list);
+    // A chart reports itself, because only its own layout says whether it has room.
+    list.has_graphic |= layout.placed.iter().any(|placed| {
+        let is_visible = placed.rect.height >= layout.sizes.smallest;
+        is_visible && placed.block.is_graphic() && placed.block.as_chart().is_none()
+    });
     let mut painter = Painter {
         layout,
         place: within,

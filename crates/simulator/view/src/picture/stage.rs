@@ -1,66 +1,96 @@
 //! Runs side by side on the stage, each with its title and headline, and all drawn to the same
 //! scale.
 
+use super::head::{Head, is_short, pane};
 use super::paint::paint_alike;
-use super::sizes::Sizes;
-use super::{Align, Block, Picture, TextSize, column, row, space, text};
+use super::{Block, Picture, row, space};
 use crate::display::{DisplayList, Size};
 use crate::panel::{Panel, View};
 
-/// A pane that is shorter than `SHORT_PANE_HEIGHT` and wider than `WIDE_PANE_WIDTH`, as multiples
-/// of the font size, has its headline to the left of its picture. `HEADLINE_RATIO` is the
-/// headline's width relative to the picture's.
-const SHORT_PANE_HEIGHT: f32 = 23.0;
-const WIDE_PANE_WIDTH: f32 = 33.0;
-const HEADLINE_RATIO: f32 = 0.34;
-/// A pane no wider than `WIDE_PANE_WIDTH` has its headline on the left only if it is shorter than
-/// `VERY_SHORT_PANE_HEIGHT`. The headline's relative width is then `NARROW_HEADLINE_RATIO`.
-const VERY_SHORT_PANE_HEIGHT: f32 = 9.5;
-const NARROW_HEADLINE_RATIO: f32 = 0.6;
-
 /// Panes that are painted together, so that comparable things have the same size in all of them.
 #[derive(Default)]
-pub struct Stage {
-    panes: Vec<(Picture, Size)>,
+pub struct Stage<'a> {
+    panes: Vec<(&'a View, Size)>,
+    marks: Vec<String>,
 }
 
-impl Stage {
-    /// Lays out each pane for its canvas, and highlights `marks`, the words that the narration
-    /// mentions.
+/// What the panes have lost for lack of room, with the worst loss first.
+#[derive(Clone, Copy, Default, Eq, Ord, PartialEq, PartialOrd)]
+struct Losses {
+    graphics: usize,
+    texts: usize,
+    flat_charts: usize,
+}
+
+impl<'a> Stage<'a> {
+    /// A stage with a canvas of the given size for each pane. It highlights `marks`, the words that
+    /// the narration mentions.
     #[must_use]
-    pub fn new<'a>(panes: impl IntoIterator<Item = (&'a View, Size)>, marks: &[String]) -> Self {
-        let views: Vec<(&View, Size)> = panes.into_iter().collect();
-        let panes = views.iter().map(|&(view, size)| {
-            let mut picture = pane(view, size);
-            for (other, _) in views
-                .iter()
-                .filter(|(other, _)| !std::ptr::eq(*other, view))
-            {
-                picture.share_scales(&other.stage);
+    pub fn new(panes: impl IntoIterator<Item = (&'a View, Size)>, marks: &[String]) -> Self {
+        Self {
+            panes: panes.into_iter().collect(),
+            marks: marks.to_vec(),
+        }
+    }
+
+    /// Empties the lists, one for each pane, and paints them. In short panes, the titles and
+    /// headlines shrink as far as that helps the pictures.
+    pub fn paint<'l>(&self, lists: impl IntoIterator<Item = &'l mut DisplayList>) {
+        let mut lists: Vec<&mut DisplayList> = lists.into_iter().collect();
+        let mut best = (self.paint_with(Head::Full, &mut lists), Head::Full);
+        let mut painted = Head::Full;
+        let may_shrink = self.panes.iter().any(|(_, size)| is_short(*size));
+        for head in [Head::Line, Head::Brief] {
+            if may_shrink && best.0 != Losses::default() {
+                best = best.min((self.paint_with(head, &mut lists), head));
+                painted = head;
+            }
+        }
+        if painted != best.1 {
+            self.paint_with(best.1, &mut lists);
+        }
+    }
+
+    fn paint_with(&self, head: Head, lists: &mut [&mut DisplayList]) -> Losses {
+        paint_alike(
+            &self.pictures(head),
+            lists.iter_mut().map(|list| &mut **list),
+        );
+        let mut losses = Losses::default();
+        for ((view, _), list) in self.panes.iter().zip(lists) {
+            losses.graphics += usize::from(!list.has_graphic && view.stage.root.needs_graphic());
+            losses.texts += list.omitted().len();
+            losses.flat_charts += usize::from(list.has_flat_chart());
+        }
+        losses
+    }
+
+    fn pictures(&self, head: Head) -> Vec<(Picture, Size)> {
+        let pictures = self.panes.iter().map(|&(view, size)| {
+            let mut picture = pane(view, size, head);
+            for (other, _) in &self.panes {
+                if !std::ptr::eq(*other, view) {
+                    picture.share_scales(&other.stage);
+                }
             }
             (picture, size)
         });
-        let mut panes: Vec<(Picture, Size)> = panes.collect();
-        for words in marks {
-            let fits = panes.iter().map(|(picture, _)| picture.says(words));
+        let mut pictures: Vec<(Picture, Size)> = pictures.collect();
+        for words in &self.marks {
+            let fits = pictures.iter().map(|(picture, _)| picture.says(words));
             let best = fits.max().unwrap_or_default();
-            for (picture, _) in &mut panes {
+            for (picture, _) in &mut pictures {
                 picture.mark(words, best);
             }
         }
-        Self { panes }
-    }
-
-    /// Empties the lists, one for each pane, and paints them.
-    pub fn paint<'l>(&self, lists: impl IntoIterator<Item = &'l mut DisplayList>) {
-        paint_alike(&self.panes, lists);
+        pictures
     }
 }
 
 /// Whether a pane's title, headline or picture contains these words.
 #[must_use]
 pub fn says(view: &View, words: &str) -> bool {
-    pane(view, Size::new(1.0, 1.0)).says(words) > 0
+    pane(view, Size::new(1.0, 1.0), Head::Full).says(words) > 0
 }
 
 /// A view's legend as a picture of its own, flush right beneath the results.
@@ -68,38 +98,4 @@ pub fn says(view: &View, words: &str) -> bool {
 pub fn legend(view: &View) -> Option<Panel> {
     let flush_right = || row([space().wide(1.0), view.legend.clone()]).gap(0.0);
     (view.legend != Block::default()).then(|| Picture::new(flush_right()).into())
-}
-
-/// A view as one picture, with its title and headline above the results or to their left.
-fn pane(view: &View, size: Size) -> Picture {
-    let mut picture = view.stage.clone();
-    let unit = Sizes::at(size).unit;
-    let beside = if size.width > WIDE_PANE_WIDTH * unit {
-        (size.height < SHORT_PANE_HEIGHT * unit).then_some(HEADLINE_RATIO)
-    } else {
-        (size.height < VERY_SHORT_PANE_HEIGHT * unit).then_some(NARROW_HEADLINE_RATIO)
-    };
-    let title = (!view.title.is_empty()).then(|| {
-        let title = text(view.title.clone()).strong().size(TextSize::Large);
-        let term = if view.term.is_empty() {
-            String::new()
-        } else if beside == Some(HEADLINE_RATIO) {
-            format!("\n{}", view.term)
-        } else {
-            format!("  {}", view.term)
-        };
-        title.and(term).quiet()
-    });
-    let headline = (view.headline != Block::default()).then(|| view.headline.clone());
-    let head: Vec<Block> = title.into_iter().chain(headline).collect();
-    if head.is_empty() {
-        return picture;
-    }
-    let body = std::mem::take(&mut picture.root).high(1.0);
-    let head = column(head).gap(0.25);
-    picture.root = match beside {
-        Some(part) => row([head.wide(part).down(Align::Start), body.wide(1.0)]).gap(1.6),
-        None => column([head, body]).gap(0.8),
-    };
-    picture
 }

@@ -11,5 +11,6 @@ mod legibility;
 mod picture;
 mod pictures;
 mod sentences;
+mod short_panes;
 mod spacetime;
 mod tiny_data;

@@ -253,10 +253,11 @@ pub async fn open(
     let LinkContents {
         story,
         run,
+        comparison,
         is_older,
         mut expected,
     } = contents.map_err(RunError::Limit)?.unwrap_or_default();
-    let (lesson, extras) = match story {
+    let (lesson, mut extras) = match story {
         Some((story, order)) => (
             LessonRef::new(story),
             Extras {
@@ -266,6 +267,7 @@ pub async fn open(
         ),
         None => (lesson, extras),
     };
+    extras.comparison = comparison;
     let course = Course::of(Lesson::clone(&lesson.0));
     let SavedRun { run, fingerprint } =
         run.unwrap_or_else(|| first_run(&lesson.0, &extras.goals, &dom::fragment()).into());

@@ -183,6 +183,21 @@ impl LessonPage {
                 let _ = Playground::load().await;
                 page.send_message(Message::ExperimentsLoaded);
             }),
+            Effect::RecordEarlierRun => {
+                let Some(request) = lesson.state.borrow().earlier_recording() else {
+                    return;
+                };
+                let asked = request.clone();
+                let on_done = page.callback(move |recorded| {
+                    Message::EarlierRunRecorded(Box::new((asked.clone(), recorded)))
+                });
+                spawn_local(async move {
+                    match Playground::load().await {
+                        Ok(parts) => (parts.record_earlier_run)(request, on_done),
+                        Err(_) => on_done.emit(None),
+                    }
+                });
+            }
             Effect::DecodeFeedback(code) => spawn_local(async move {
                 // Damaged feedback is left out, since the run is still worth seeing.
                 if let Ok(reader) = link::load().await

@@ -140,18 +140,24 @@ impl PageView<'_> {
         let leads_back = self.state.is_off_script() && !self.state.has_moved_slider();
         let is_at_end = !leads_back && !content.can_continue_from(step);
         let has_steps = self.state.panels().modal() == Some(Modal::Steps);
+        let has_result = self.state.embeds_comparison();
         self.main()
             .class("embed")
             .flag("data-at-end", is_at_end)
             .child(self.screen_reader_title())
-            .child(if has_text {
-                self.heading()
-            } else {
-                self.view_switch().into()
+            .child(match self.state.question() {
+                _ if has_text => self.heading(),
+                Some(question) => el("div")
+                    .class("event")
+                    .child(el("h2").id("run-name").text(question.title()))
+                    .child(self.view_switch())
+                    .into(),
+                None => self.view_switch().into(),
             })
             .child(self.stage())
-            .child_some(has_text.then(|| self.legend()))
+            .child_some((has_text || has_result).then(|| self.legend()))
             .child_some(has_text.then(|| self.sentence()))
+            .child_some((has_result && !has_text).then(|| self.readout()))
             .child(el("div").class("strip").child(self.player_strip(None)))
             .child(super::live_region::view(self.state.status()))
             .child_some(self.popover())

@@ -9,6 +9,7 @@ mod commands;
 mod completion;
 pub mod control;
 mod dialogs;
+mod earlier_run;
 mod effects;
 mod end_page;
 mod ending;
@@ -572,6 +573,7 @@ impl LessonPage {
             is_menu_open: menu::is_open(),
             progress: Rc::clone(&site.progress),
             summarise: playground::Playground::preloaded().map(|parts| parts.summarise),
+            find_question: playground::Playground::preloaded().map(|parts| parts.find_question),
         }
     }
 

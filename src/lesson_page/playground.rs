@@ -3,8 +3,9 @@
 
 use std::sync::OnceLock;
 
-use faultline_experiments::{Question, Summarise, summarise};
+use faultline_experiments::{FindQuestion, Question, Summarise, find_question, summarise};
 use faultline_page::experiment::StepControl;
+use faultline_run::{Recorded, RecordingRequest};
 use faultline_session::Session;
 use faultline_sharing::Address;
 use web_sys::HtmlSelectElement;
@@ -30,6 +31,8 @@ pub struct Playground {
     pub toolbar: fn(&Workspace, Option<&'static Question>) -> Html,
     pub questions: fn(&Workspace, Option<&'static Question>) -> Html,
     pub summarise: Summarise,
+    pub find_question: FindQuestion,
+    pub record_earlier_run: fn(RecordingRequest, Callback<Option<Recorded>>),
     /// Reads what was typed beside a step's slider.
     pub set_typed: fn(&StepControl, &str) -> Intent,
     /// Renders the form that edits a command on the timeline.
@@ -43,6 +46,8 @@ lazy! { playground:
             toolbar,
             questions: question_list,
             summarise,
+            find_question,
+            record_earlier_run: super::earlier_run::record,
             set_typed: StepControl::set,
             mark_editor: editor::content,
         })

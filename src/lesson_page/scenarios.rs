@@ -93,7 +93,7 @@ fn ScenarioBar(props: &Props) -> Html {
         el("h2")
             .id("run-name")
             .text(match (props.active_question, current) {
-                (Some(question), _) => format!("What happens if {}?", question.condition),
+                (Some(question), _) => question.title(),
                 (None, Some(index)) => system.playground.scenarios[index].title.to_owned(),
                 (None, None) => "Your own experiment".to_owned(),
             })

@@ -7,9 +7,9 @@ mod picture;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_exports::{Export, Format};
-use faultline_page::panes;
+use faultline_exports::{Export, ExportError, Format, millis};
 use faultline_page::share::image::Subject;
+use faultline_page::{LessonState, clock, panes};
 use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_sim::Span;
@@ -102,17 +102,17 @@ const FILES: [(&str, &str, &[Kind]); 6] = [
     ),
     (
         "Metrics",
-        "The current value of every metric.",
+        "The value of every metric.",
         &[Kind::CsvNow, Kind::Json],
     ),
     (
         "Over time",
-        "Every metric, from the start of the run until now.",
+        "Every metric, from the start of the run.",
         &[Kind::CsvOverTime],
     ),
     (
         "Events",
-        "Every message and fault so far. ShiViz is an online tool that visualises such logs.",
+        "Every message and fault. ShiViz is an online tool that visualises such logs.",
         &[Kind::JsonLines, Kind::ShiViz],
     ),
     (
@@ -358,12 +358,15 @@ impl Component for Share {
             (session.saved(), fingerprint)
         });
         let lesson = &ctx.props().lesson;
+        let comparison = ctx.props().state.read(LessonState::saved_comparison);
+        let comparison = comparison.flatten();
         let address = |embed| {
             let address = Address::of_saved(&run, embed).map(|address| {
                 let copy = copy::current();
                 address
                     .telling(Some(&lesson.0))
                     .with_edits(copy.as_ref().map(|copy| &*copy.code))
+                    .comparing(comparison.as_ref())
             });
             let address = address.map_err(|error| error.to_string());
             address.map(|address| address.on(&dom::base_address()))
@@ -461,8 +464,8 @@ impl Share {
             .text("Copy link");
         let about = el("p").text(
             "This link contains the whole run: the lesson or design, parameters, seed, your \
-             changes and the current time. Anyone who opens it sees what you see, or is warned \
-             if an update has changed the run.",
+             changes, the current time and any run that it is compared with. Anyone who opens it \
+             sees what you see, or is warned if an update has changed the run.",
         );
         let row = el("p").class("row link-row").child(field).child(button);
         let status = el("p").set("role", "status").id("copied").text(status);
@@ -555,7 +558,13 @@ impl Share {
         } else if ctx.props().workspace.player.read(Session::system).name == "studio" {
             files[0] = DESIGN_IMAGES;
         }
+        let period = ctx.props().state.read(LessonState::results_end).map(|end| {
+            let end = clock::seconds(end.as_nanos());
+            let words = format!("Results and events are counted up to {end}, as on the stage.");
+            el("p").class("muted").id("save-period").text(words)
+        });
         part("Save a file", "files-title")
+            .child_some(period)
             .child_some(self.panes(ctx))
             .children(files.iter().map(line))
             .child(self.progress(ctx))
@@ -681,6 +690,11 @@ impl Share {
                 (_, Some(_)) | (Kind::JsonLines | Kind::ShiViz, _) => session.pane_id(pane),
                 _ => "",
             });
+            // A trace has no header in which to name a period that differs from the cursor's.
+            if let (Kind::JsonLines | Kind::ShiViz, Some(summary)) = (kind, &stage.summary) {
+                let dash = if suffix.is_empty() { "" } else { "-" };
+                suffix = format!("{suffix}{dash}until-{}ms", millis(summary.end));
+            }
             if !suffix.is_empty() && !kind.qualifier().is_empty() {
                 suffix.push('-');
             }
@@ -735,7 +749,9 @@ impl Share {
                 Kind::ShiViz => Format::ShiViz,
                 Kind::RunFile => Format::RunFile,
             };
-            let export = Export::new(session, pane, format).map_err(|why| why.to_string())?;
+            let export = ctx.props().state.read(|state| state.export(pane, format));
+            let export = export.unwrap_or(Err(ExportError::OnItsWay));
+            let export = export.map_err(|why| why.to_string())?;
             *self.job.borrow_mut() = Some(Job {
                 export,
                 file: File::new(),

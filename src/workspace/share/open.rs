@@ -109,13 +109,16 @@ async fn read(file: &File, handover: &Handover) -> Result<Address, String> {
 /// Where a run file, or a text file with a link, leads.
 fn address_in(bytes: &[u8], handover: &Handover) -> Result<Address, Box<dyn Error>> {
     let text = decode(bytes)?;
-    let (saved, is_older) = match link_in(&text) {
+    let ((saved, comparison), is_older) = match link_in(&text) {
         Some(link) if link.contains('#') => return Ok(Address::parse(link)?),
         Some(code) => (
-            SavedRun::from_link(code, &|_| None)?,
+            (SavedRun::from_link(code, &|_| None)?, None),
             predates_fingerprints(code.rsplit("run=").next().unwrap_or(code)),
         ),
-        None => (SavedRun::from_file(&text, &|_| None)?, is_older_file(&text)),
+        None => (
+            SavedRun::with_comparison_from_file(&text, &|_| None)?,
+            is_older_file(&text),
+        ),
     };
     let system = &saved.run.system;
     if system != "studio"
@@ -128,7 +131,7 @@ fn address_in(bytes: &[u8], handover: &Handover) -> Result<Address, Box<dyn Erro
             format!("it is a run of the system {system:?}, which no lesson here uses").into(),
         );
     }
-    let address = Address::of_saved(&saved, false)?;
+    let address = Address::of_saved(&saved, false)?.comparing(comparison.as_ref());
     if is_older {
         *handover.converted_address.borrow_mut() = Some(address.clone());
     }

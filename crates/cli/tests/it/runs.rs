@@ -471,8 +471,14 @@ fn metrics_over_time_are_a_table() {
 
     // Without --every, there is one row per metric at the end, with units and non-numeric values.
     let rows = table(&run);
-    assert_eq!(rows[0], ["metric", "value", "unit"]);
-    assert!(rows.contains(&["moved_percent", "74.6", "%"].map(str::to_owned).to_vec()));
+    assert_eq!(rows[0], ["metric", "value", "unit", "time_ms"]);
+    assert!(
+        rows.contains(
+            &["moved_percent", "74.6", "%", "2250"]
+                .map(str::to_owned)
+                .to_vec()
+        )
+    );
 
     // With several panes, a column for the pane follows the time.
     let rows = table(&["run", "01-small", "--until", "1s", "--every", "1s"]);

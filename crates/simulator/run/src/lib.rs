@@ -35,6 +35,7 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+mod comparison;
 pub mod designs;
 pub mod error;
 pub mod explore;
@@ -47,6 +48,7 @@ pub mod run;
 #[doc(hidden)]
 pub mod slip;
 
+pub use comparison::SavedComparison;
 pub use error::RunError;
 pub use format::SavedRun;
 pub use link::*;

@@ -32,7 +32,7 @@ pub use advice::Advice;
 pub use figures::{Figure, Figures};
 pub use measured::Comparison;
 pub use outcome::Outcome;
-pub use question::{Question, questions};
+pub use question::{FindQuestion, Question, find_question, questions};
 pub use sentence::{Sentence, Violation};
 pub use step::{SaysError, StepWording, check_says, checked_sentence};
 pub use summary::{Summarise, Summary, summarise};

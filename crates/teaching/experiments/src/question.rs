@@ -1,7 +1,7 @@
 //! The "What happens if" questions that a playground answers with one click.
 
 use faultline_run::{Panes, Run, TimedCommand};
-use faultline_session::playground;
+use faultline_session::{Session, playground};
 use faultline_sim::Time;
 use faultline_systems::SystemInfo;
 
@@ -56,6 +56,11 @@ impl Changes {
 }
 
 impl Question {
+    /// The heading above its answer.
+    pub fn title(&self) -> String {
+        format!("What happens if {}?", self.condition)
+    }
+
     /// The run before the change, and the run after it.
     pub fn runs(&self, system: &'static SystemInfo) -> [Run; 2] {
         let fitted = |changes: &Changes, from: &Run| {
@@ -74,4 +79,22 @@ impl Question {
 /// The questions of a system's playground; none unless it is one of the key topics.
 pub fn questions(system: &str) -> &'static [Question] {
     topics::of(system).questions()
+}
+
+/// The type of [`find_question`], which a page loads on demand.
+pub type FindQuestion = fn(&Session, &[Run; 2]) -> Option<&'static Question>;
+
+/// The question that leads from the first of two runs of a session's system to the second.
+pub fn find_question(session: &Session, runs: &[Run; 2]) -> Option<&'static Question> {
+    if runs.iter().any(|run| !run.code.is_empty()) {
+        return None;
+    }
+    let normal = |run: &Run| session.normalised_experiment(run);
+    let given = [normal(&runs[0])?, normal(&runs[1])?];
+    let system = session.system();
+    questions(system.name).iter().find(|question| {
+        let own = question.runs(system);
+        let mut pairs = own.iter().zip(&given).rev();
+        pairs.all(|(own, given)| normal(own).as_ref() == Some(given))
+    })
 }

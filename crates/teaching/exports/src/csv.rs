@@ -8,37 +8,31 @@ mod series;
 
 use std::fmt::Write as _;
 
-use faultline_session::Session;
-use faultline_session::early_end::metrics_and_end;
 use faultline_session::samples::Number;
+use faultline_sim::Time;
 use faultline_systems::MetricValue;
 
+use crate::MeasuredRun;
 pub(crate) use series::{Series, table};
 
-/// Every metric of every pane at the cursor: `metric,value,unit`, after the pane where there are
-/// several. A run that ended early has two more rows, which say when and why.
-pub(crate) fn at_cursor(session: &Session) -> String {
+/// Every figure of every run at one time: `metric,value,unit,time_ms`, between `pane` and `title`
+/// where there are several runs. A run that ended early has two more rows, which say when and why.
+pub(crate) fn metrics(runs: &[MeasuredRun], time: Time) -> String {
     let mut out = String::new();
-    let several = session.pane_count() > 1;
-    let pane_head = several.then_some("pane");
-    row(
-        pane_head
-            .into_iter()
-            .chain(["metric", "value", "unit"])
-            .map(Cell::Text),
-        &mut out,
-    );
-    for pane in 0..session.pane_count() {
-        for (name, value) in metrics_and_end(session.lab(pane)) {
-            let spec = session
-                .system()
-                .metrics
-                .iter()
-                .find(|spec| spec.describes(&name));
-            let pane = several.then(|| Cell::Text(session.pane_id(pane)));
-            let unit = spec.map_or("", |spec| spec.unit);
-            let cells = [Cell::Text(&name), Cell::of(&value), Cell::Text(unit)];
-            row(pane.into_iter().chain(cells), &mut out);
+    let columns = if runs.len() > 1 { 0..6 } else { 1..5 };
+    let head = ["pane", "metric", "value", "unit", "time_ms", "title"].map(Cell::Text);
+    row(head[columns.clone()].iter().copied(), &mut out);
+    for run in runs {
+        for (name, value, unit) in &run.figures {
+            let cells = [
+                Cell::Text(&run.name.id),
+                Cell::Text(name),
+                Cell::of(value),
+                Cell::Text(unit),
+                Cell::Float(time.as_millis_f64()),
+                Cell::Text(&run.name.title),
+            ];
+            row(cells[columns.clone()].iter().copied(), &mut out);
         }
     }
     out

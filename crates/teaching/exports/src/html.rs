@@ -6,9 +6,9 @@ use faultline_curriculum::{Block, Inline, Step, fragment};
 use faultline_session::Session;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::picture::Stage;
-use faultline_view::sentences;
 use faultline_view::svg::{self, Description, escaped};
 use faultline_view::theme::Theme;
+use faultline_view::{View, sentences};
 
 /// Pixels between panes.
 const GAP: f32 = 48.0;
@@ -175,6 +175,13 @@ pub fn definitions(terms: &[Term]) -> String {
 pub fn stage(session: &Session, stage_size: Size) -> String {
     let panes = 0..session.pane_count();
     let views: Vec<_> = panes.map(|pane| session.view(pane)).collect();
+    let marks = session.current_step().map(Step::marks).unwrap_or_default();
+    results(session, &views, &marks, stage_size)
+}
+
+/// Like [`stage`], for given views of the session's panes and with given highlights.
+#[doc(hidden)]
+pub fn results(session: &Session, views: &[View], marks: &[String], stage_size: Size) -> String {
     let Size { width, height, .. } = stage_size;
     let count = views.len() as f32;
     let stacked =
@@ -184,9 +191,8 @@ pub fn stage(session: &Session, stage_size: Size) -> String {
     } else {
         Size::new((width - GAP * (count - 1.0)) / count, height)
     };
-    let marks = session.current_step().map(Step::marks).unwrap_or_default();
     let mut lists: Vec<_> = views.iter().map(|_| DisplayList::new()).collect();
-    Stage::new(views.iter().map(|view| (view, size)), &marks).paint(&mut lists);
+    Stage::new(views.iter().map(|view| (view, size)), marks).paint(&mut lists);
     let pictures = views.iter().zip(&lists).map(|(view, list)| {
         let title = sentences::headline(view).unwrap_or_else(|| "The stage".to_owned());
         let description = Description {

@@ -1,14 +1,14 @@
 //! A run's results, as one JSON object on one line.
 
 use faultline_linearizability::Verdict;
-use faultline_session::Session;
+use faultline_session::{Session, names};
 use faultline_sim::Time;
 use faultline_systems::{Metrics, PlacedCommand, PropertyReport, PropertyState, Values};
 use faultline_view::Label;
 use serde::{Serialize, Serializer};
 use serde_json::Number;
 
-use crate::write_json_line;
+use crate::{Measurement, Results, write_json_line};
 
 /// The first pane's figures with the fingerprint of the whole run and, where there are several
 /// panes, every pane's figures with its own.
@@ -20,6 +20,46 @@ struct Object<'a> {
     panes: Vec<Pane<'a>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     commands: Vec<Command>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    result: Option<Experiment<'a>>,
+}
+
+/// The result on the page's stage.
+#[derive(Serialize)]
+struct Experiment<'a> {
+    sentence: &'a str,
+    runs: Vec<ExperimentRun<'a>>,
+}
+
+#[derive(Serialize)]
+struct ExperimentRun<'a> {
+    pane: &'a str,
+    title: &'a str,
+    seed: u64,
+    params: &'a Values,
+    #[serde(serialize_with = "as_figures")]
+    metrics: &'a [Measurement],
+}
+
+impl<'a> Experiment<'a> {
+    fn of(results: &'a Results) -> Self {
+        let runs = results.runs.iter().zip(&results.labs);
+        let runs = runs.map(|(run, lab)| ExperimentRun {
+            pane: &run.name.id,
+            title: &run.name.title,
+            seed: lab.seed(),
+            params: lab.values(),
+            metrics: &run.figures,
+        });
+        Self {
+            sentence: &results.sentence,
+            runs: runs.collect(),
+        }
+    }
+}
+
+fn as_figures<S: Serializer>(figures: &[Measurement], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(figures.iter().map(|(name, value, _)| (&**name, value)))
 }
 
 /// A command of the user's, with the log entries that it caused in the first pane.
@@ -61,6 +101,7 @@ impl Command {
 #[derive(Serialize)]
 struct Pane<'a> {
     pane: &'a str,
+    title: Label,
     #[serde(flatten)]
     figures: Figures<'a>,
 }
@@ -191,9 +232,10 @@ pub fn millis(time: Time) -> Number {
     Number::from_f64(time.as_millis_f64()).unwrap_or_else(|| 0.into())
 }
 
-pub(crate) fn text(session: &Session) -> String {
+pub(crate) fn text(session: &Session, results: Option<&Results>) -> String {
     let pane = |index| Pane {
         pane: session.pane_id(index),
+        title: names::title(session, index),
         figures: Figures::of(session, index, session.lab(index).fingerprint()),
     };
     let several = session.pane_count() > 1;
@@ -207,6 +249,7 @@ pub(crate) fn text(session: &Session) -> String {
             commands: commands
                 .map(|command| Command::of(session, command))
                 .collect(),
+            result: results.map(Experiment::of),
         },
         &mut out,
     );

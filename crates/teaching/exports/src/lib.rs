@@ -4,7 +4,7 @@
 //! The page and the command line write the same bytes.
 //! An [`Export`] is written incrementally, so that a page does not freeze during a long run. It has
 //! its own copy of the run, so the user may change the original meanwhile. It covers the run up to
-//! the cursor.
+//! the cursor, or else the period of an experiment's [`Results`].
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 
@@ -17,13 +17,14 @@ pub mod html;
 mod json;
 mod jsonl;
 mod replay;
+mod results;
 mod shiviz;
 mod transactions;
 
 pub use csv::csv_line;
 
-use faultline_run::RunError;
 use faultline_run::format::layout;
+use faultline_run::{RunError, SavedComparison};
 use faultline_session::Session;
 use faultline_session::samples::Table;
 use faultline_sim::{Span, Time};
@@ -34,6 +35,8 @@ use serde::Serialize;
 pub use faultline_input::records::{HistoryLine, TransactionRecord, TransactionsLine};
 pub use faultline_run::format::run_file::{MAX_FILE_BYTES, RunFileError};
 pub use json::millis;
+use results::Seeking;
+pub use results::{MeasuredRun, Measurement, Results, RunName};
 
 /// The maximum number of rows in a time series.
 pub const MAX_ROWS: u64 = 100_000;
@@ -228,6 +231,25 @@ enum Writer {
     Lines(jsonl::Lines),
     Log(shiviz::Log),
     Series(Box<csv::Series>),
+    Seeking(Box<Seeking>),
+}
+
+impl Writer {
+    fn of(session: &Session, pane: usize, format: Format) -> Result<Self, ExportError> {
+        Ok(match format {
+            Format::Json => Self::Text(json::text(session, None)),
+            Format::JsonLines => Self::Lines(jsonl::Lines::of(session, pane)?),
+            Format::ShiViz => Self::Log(shiviz::Log::of(session, pane)?),
+            Format::History => Self::Text(history::text(lab(session, pane)?)?),
+            Format::Csv { every: None } => {
+                Self::Text(csv::metrics(&results::at_cursor(session), session.now()))
+            }
+            Format::Csv { every: Some(every) } => {
+                Self::Series(Box::new(csv::Series::of(session, every)?))
+            }
+            Format::RunFile => Self::Text(session.saved().to_file()?),
+        })
+    }
 }
 
 impl Export {
@@ -241,17 +263,41 @@ impl Export {
         if !session.is_settled() {
             return Err(ExportError::OnItsWay);
         }
+        let work = Writer::of(session, pane, format)?;
+        Ok(Self { work })
+    }
+
+    /// Begins an export of an experiment's results, which covers their period instead.
+    ///
+    /// # Errors
+    /// A pane that does not exist. [`Export::step`] reports the others of [`Export::new`].
+    #[doc(hidden)]
+    pub fn of_results(
+        session: &Session,
+        pane: usize,
+        format: Format,
+        results: Results,
+    ) -> Result<Self, ExportError> {
+        lab(session, pane)?;
         let work = match format {
-            Format::Json => Writer::Text(json::text(session)),
-            Format::JsonLines => Writer::Lines(jsonl::Lines::of(session, pane)?),
-            Format::ShiViz => Writer::Log(shiviz::Log::of(session, pane)?),
-            Format::History => Writer::Text(history::text(lab(session, pane)?)?),
-            Format::Csv { every: None } => Writer::Text(csv::at_cursor(session)),
-            Format::Csv { every: Some(every) } => {
-                Writer::Series(Box::new(csv::Series::of(session, every)?))
-            }
-            Format::RunFile => Writer::Text(session.saved().to_file()?),
+            Format::Csv { every: None } => Writer::Text(csv::metrics(&results.runs, results.end)),
+            _ => Writer::Seeking(Box::new(Seeking {
+                session: session.duplicate(),
+                pane,
+                format,
+                results,
+            })),
         };
+        Ok(Self { work })
+    }
+
+    /// A run file that also holds a comparison.
+    ///
+    /// # Errors
+    /// A run that is too large for a file.
+    #[doc(hidden)]
+    pub fn run_file(session: &Session, comparison: &SavedComparison) -> Result<Self, ExportError> {
+        let work = Writer::Text(session.saved().to_file_with(comparison)?);
         Ok(Self { work })
     }
 
@@ -268,6 +314,12 @@ impl Export {
             Writer::Lines(lines) => lines.step(max_events, out),
             Writer::Log(log) => log.step(max_events, out),
             Writer::Series(series) => series.step(max_events, out),
+            Writer::Seeking(seeking) => {
+                if let Some(writer) = seeking.step(max_events)? {
+                    self.work = writer;
+                }
+                Ok(Progress::at(Time::ZERO, Time::ZERO))
+            }
         }
     }
 

@@ -89,6 +89,9 @@ pub enum Effect {
     /// Loads [`Environment::summarise`](crate::Environment::summarise), and answers with
     /// [`Message::ExperimentsLoaded`](crate::Message::ExperimentsLoaded).
     LoadExperiments,
+    /// Records [`LessonState::earlier_recording`](crate::LessonState::earlier_recording), and
+    /// answers with [`Message::EarlierRunRecorded`](crate::Message::EarlierRunRecorded).
+    RecordEarlierRun,
     /// Decodes a grader's feedback, and answers with [`Message::Graded`](crate::Message::Graded)
     /// unless it is damaged.
     DecodeFeedback(String),

@@ -4,6 +4,7 @@
 //! playground the baseline is the run as it was when the gesture began. In a lesson it is always
 //! the lesson's own run.
 
+pub(crate) mod carried;
 mod step_slider;
 
 use faultline_experiments::{Outcome, Question, Sentence};
@@ -54,6 +55,7 @@ pub(crate) struct Experiment {
     is_extended_by_user: bool,
     needs_announcement: bool,
     loading: Loading,
+    carried: carried::Carried,
     /// How the panes looked before a change, kept until the replay with that change reaches the
     /// cursor.
     pub unchanged_panes: Option<Vec<Appearance>>,
@@ -162,7 +164,7 @@ impl LessonState {
         if self.content.is_playground() {
             // Show results only up to the cursor in the terminal, whose commands are answered at
             // the cursor, and in an embedded run, which illustrates one moment.
-            return self.content.placement() == Placement::Page
+            return (self.content.placement() == Placement::Page || self.embeds_comparison())
                 && self.panels.open() != Some(Panel::Terminal);
         }
         let is_asking = self.walkthrough.awaits_answer(session) || self.is_voting();
@@ -198,6 +200,7 @@ impl LessonState {
             self.compare_new_run();
         }
         self.experiment.pending = None;
+        let has_changed = self.carry_comparison(has_changed) || has_changed;
         let end = self.experiment_end(&run);
         self.playback.look_ahead(end, self.environment.summarise);
         has_changed || has_grown || has_new_period

@@ -36,6 +36,8 @@ pub enum Press {
     Advance,
     /// Go back to the previous step.
     Backward,
+    /// Undo the reader's changes, and stay at the step: for the speaker's window.
+    Return,
     /// Restart the lesson from its first step.
     Again,
     /// Enter or leave presenter mode, in full screen.

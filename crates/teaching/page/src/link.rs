@@ -2,7 +2,7 @@
 
 use faultline_curriculum::Lesson;
 use faultline_curriculum::option_order::OptionOrder;
-use faultline_run::{LinkError, SavedRun};
+use faultline_run::{LinkError, SavedComparison, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;
 
@@ -22,6 +22,8 @@ pub struct LinkContents {
     pub story: Option<(Lesson, OptionOrder)>,
     /// The run to open.
     pub run: Option<SavedRun>,
+    /// What that run is compared with.
+    pub comparison: Option<SavedComparison>,
     /// Whether the run is from a release that saved no fingerprints.
     pub is_older: bool,
     /// The story's runs to check on replay: those with a fingerprint, or all of them if the story
@@ -54,6 +56,7 @@ pub fn read(address: &Address, lesson: &Lesson) -> Result<LinkContents, LinkErro
     Ok(LinkContents {
         story,
         run,
+        comparison: address.comparison(),
         is_older: is_older_run,
         expected: steps
             .filter(|step| step.fingerprint.is_some() || is_older_story)

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use faultline_curriculum::question::Question;
 use faultline_curriculum::suite::Feedback;
-use faultline_experiments::Summarise;
+use faultline_experiments::{FindQuestion, Summarise};
 use faultline_reader::walkthrough::Screens;
-use faultline_run::Panes;
+use faultline_run::{Panes, Recorded, RecordingRequest};
 use faultline_storage::progress::Progress;
 
 use crate::Timer;
@@ -75,6 +75,8 @@ pub enum Message {
     RecorderLoaded,
     /// [`Environment::summarise`] has loaded, or has failed to.
     ExperimentsLoaded,
+    /// The earlier run of a link has been recorded as requested, or has failed.
+    EarlierRunRecorded(Box<(RecordingRequest, Option<Recorded>)>),
     /// The lesson's goals or incident have loaded, or have failed to.
     ActivityLoaded(Option<Box<dyn Activity>>),
     /// The voting code has loaded, or has failed to.
@@ -122,4 +124,6 @@ pub struct Environment {
     pub progress: Rc<Progress>,
     /// The function that draws and explains an experiment, once it has loaded.
     pub summarise: Option<Summarise>,
+    /// The function that recognises a link's question. It loads with `summarise`.
+    pub find_question: Option<FindQuestion>,
 }

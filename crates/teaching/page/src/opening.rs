@@ -8,7 +8,7 @@ use faultline_curriculum::option_order::OptionOrder;
 use faultline_curriculum::roadmap::MainPart;
 use faultline_curriculum::slider::StepSlider;
 use faultline_edits::Annotations;
-use faultline_run::{Run, SavedRun};
+use faultline_run::{Run, SavedComparison, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;
 use serde::Deserialize;
@@ -48,6 +48,9 @@ pub struct Extras {
     /// counts for it.
     #[serde(skip)]
     pub skipped: Vec<(String, String)>,
+    /// The comparison that came with the link's run.
+    #[serde(skip)]
+    pub comparison: Option<SavedComparison>,
 }
 
 /// All that [`LessonState::open`](crate::LessonState::open) needs.

@@ -49,7 +49,11 @@ impl Settings {
         let originals = session.original_values();
         let setting = |key: Key, panes: Panes| Setting::read(session, key, panes, &originals);
         let each_pane = || (0..session.pane_count()).map(Panes::Only);
-        let compared = session.compared_params();
+        // While changes go to one run of a fork, the tab is laid out as for that run alone.
+        // Otherwise a control would move to another group as soon as it made the runs differ.
+        let is_one_run = session.is_compared() && target != Panes::All;
+        let mut compared = session.compared_params();
+        compared.retain(|_| !is_one_run);
         let is_compared = |key: &Key| {
             let value = |panes| setting(*key, panes).map(|setting| setting.value);
             matches!(key, Key::Param(spec) if compared.iter().any(|other| other.name == spec.name))
@@ -61,7 +65,8 @@ impl Settings {
         let (featured, others) = params(session, &compared);
         let all = featured.iter().chain(&others).map(|spec| Key::Param(spec));
         let keys = all.chain(extra_keys(session, server));
-        let (differing, shared): (Vec<_>, Vec<_>) = keys.partition(is_compared);
+        let (differing, shared): (Vec<_>, Vec<_>) =
+            keys.partition(|key| !is_one_run && is_compared(key));
         let free_slots = MAIN_PARAM_COUNT.saturating_sub(differing.len() * session.pane_count());
         let is_main = |(index, key): &(usize, Key)| match key {
             Key::Param(spec) if !is_loss(session, spec) => {

@@ -2,4 +2,5 @@
 
 pub mod animation;
 pub mod encoder;
+mod files;
 pub mod image;

@@ -8,18 +8,19 @@ use faultline_curriculum::{Block, Step};
 use faultline_exports::html;
 use faultline_reader::walkthrough::Onward;
 use faultline_sim::Status;
+use faultline_view::View;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
 use faultline_view::svg::{self, escaped};
 use faultline_view::theme::Theme;
 use serde::{Deserialize, Serialize};
 
-use crate::LessonState;
 use crate::keys::Press;
 use crate::panel::Panel;
 use crate::recap;
 use crate::state::Slide;
 use crate::vote::VoteCue;
+use crate::{LessonState, clock};
 pub use stopwatch::Stopwatch;
 
 /// The stage in the speaker view, in pixels.
@@ -219,6 +220,8 @@ impl LessonState {
             }
             _ if self.content.is_playground() => None,
             _ if self.withholds_result() => Some(("Skip ahead", Press::Onward)),
+            // After a step's slider has moved, `Press::Onward` would go on to the next step.
+            _ if self.has_moved_slider() => Some(("Back to the lesson", Press::Return)),
             (Onward::Return, _) => Some(("Back to the lesson", Press::Onward)),
             (Onward::Skip(_), _) => Some(("Skip ahead", Press::Onward)),
             (Onward::CloseVote | Onward::Continue, _) => Some(("Continue", Press::Onward)),
@@ -237,18 +240,21 @@ impl LessonState {
         let mechanism = |size| {
             // A goal changes which parts are hidden or highlighted, so use the playback's current
             // focus rather than the step's.
-            let view = session.view(self.stage_view.followed(session));
+            let view = self.playback.mechanism(self.stage_view.followed(session));
             let picture = svg::mechanism(&view, size, self.playback.focus(), &Theme::LIGHT);
             html::element("figure class=drawing", &picture)
         };
+        let results = |size| {
+            let panes = 0..session.pane_count();
+            let views = panes.map(|pane| View::clone(&self.playback.results(pane)));
+            let marks = &self.playback.focus().marks;
+            html::results(session, &views.collect::<Vec<_>>(), marks, size)
+        };
         let stage = || match self.stage_view.shown(&self.playback) {
-            Shown::Result => html::stage(session, PICTURE_SIZE),
+            Shown::Result => results(PICTURE_SIZE),
             Shown::Mechanism => mechanism(PICTURE_SIZE),
             Shown::Both => {
-                let halves = [
-                    mechanism(HALF_PICTURE_SIZE),
-                    html::stage(session, HALF_PICTURE_SIZE),
-                ];
+                let halves = [mechanism(HALF_PICTURE_SIZE), results(HALF_PICTURE_SIZE)];
                 html::element("div class=drawing", &halves.concat())
             }
         };
@@ -261,7 +267,18 @@ impl LessonState {
             now.notes.insert_str(0, annotations.notes_on(&step.id));
         }
         if !self.activity.has_stage() {
-            now.event = self.heading();
+            now.event = self
+                .question()
+                .map_or_else(|| self.heading(), |question| question.title());
+        }
+        if let Some(sentence) = self.report_on_run().and_then(|report| report.sentence) {
+            let end = clock::seconds(self.results_end().as_nanos());
+            let period = html::element("small", &format!(" Counted up to {end}."));
+            let words = escaped(&sentence.to_string()) + &period;
+            let step_text = std::mem::replace(&mut now.say, html::element("p", &words));
+            if !self.content.is_playground() {
+                now.notes.insert_str(0, &step_text);
+            }
         }
         if let Some(activity) = &activity {
             now.options = Vec::from_iter(activity.answer.clone());

@@ -73,7 +73,9 @@ impl Speech {
                 self.news = None;
                 self.results_in_ms = Some(0.0);
             }
-            Message::Press(Press::Undo | Press::Redo | Press::Again | Press::Keep(_))
+            Message::Press(
+                Press::Undo | Press::Redo | Press::Return | Press::Again | Press::Keep(_),
+            )
             | Message::Intent(
                 Intent::Start(_) | Intent::Ask(_) | Intent::Code(_) | Intent::Counterexample(..),
             ) => {

@@ -39,13 +39,14 @@ impl LessonState {
     pub fn open(opening: Opening, environment: Environment) -> (Self, Vec<Effect>) {
         let Opening {
             lesson,
-            extras,
+            mut extras,
             mut session,
             address,
             fragment,
             is_presenting,
             ..
         } = opening;
+        let comparison = extras.comparison.take();
         let named_step = Address::step_in(&fragment);
         let is_unknown = |id: &str| {
             extras.goals.iter().all(|goal| goal != id)
@@ -144,6 +145,9 @@ impl LessonState {
         };
         if let Some(code) = Address::test_in(&fragment) {
             page.emit(Effect::DecodeFeedback(code.to_owned()));
+        }
+        if let Some(comparison) = comparison {
+            page.open_comparison(comparison);
         }
         page.begin(if is_link { Entry::Link } else { Entry::Step });
         if is_link && page.content.is_playground() {
@@ -289,6 +293,10 @@ impl LessonState {
             Message::ExperimentsLoaded => {
                 let has_loaded = self.environment.summarise.is_some();
                 self.experiment.note_loaded(has_loaded);
+            }
+            Message::EarlierRunRecorded(answer) => {
+                let (request, recorded) = *answer;
+                self.receive_earlier_recording(&request, recorded);
             }
             // These mean something only to an activity.
             Message::ActivityLoaded(_)

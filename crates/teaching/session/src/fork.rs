@@ -5,7 +5,7 @@
 //! consequences.
 
 use faultline_run::error::listed;
-use faultline_run::{Pane, Panes, Run, RunError, with_overrides};
+use faultline_run::{Pane, Panes, Run, RunError, TimedCommand, with_overrides};
 
 use crate::{ONLY_PANE, Session, SessionPane};
 
@@ -26,7 +26,78 @@ pub(crate) fn retitle_for_new_program(run: &mut Run) {
     }
 }
 
+/// Interleaves two runs' commands. Each keeps its own order, and those that they share stay one.
+fn merged(mut first: &[TimedCommand], mut second: &[TimedCommand]) -> Vec<TimedCommand> {
+    let mut commands = Vec::new();
+    loop {
+        let (command, panes) = match (first.first(), second.first()) {
+            (None, None) => return commands,
+            (Some(old), Some(new)) if old == new => (old, Panes::All),
+            (Some(old), Some(new)) if new.at < old.at || second.contains(old) => {
+                (new, Panes::Only(1))
+            }
+            (Some(old), _) => (old, Panes::Only(0)),
+            (None, Some(new)) => (new, Panes::Only(1)),
+        };
+        commands.push(TimedCommand {
+            panes,
+            ..command.clone()
+        });
+        first = &first[usize::from(panes.contain(0))..];
+        second = &second[usize::from(panes.contain(1))..];
+    }
+}
+
 impl Session {
+    /// One pane of a run of this system, as a run of its own in normal form and without a cursor.
+    #[doc(hidden)]
+    pub fn pane_run(&self, run: &Run, pane: usize) -> Option<Run> {
+        let own_params = run.panes.get(pane).map_or(&[][..], |pane| &pane.set);
+        let alone = Run {
+            params: with_overrides(&run.params, own_params),
+            code: run.code.clone(),
+            ..Run::of_system(&run.system, run.seed)
+        };
+        let commands = run.commands.iter();
+        let commands = commands.filter(|command| command.panes.contain(pane));
+        let for_all = |command: &TimedCommand| TimedCommand::new(command.at, &command.text);
+        Some(Run {
+            commands: commands.map(for_all).collect(),
+            ..self.setup.normal_form(&alone).ok()?
+        })
+    }
+
+    /// The two runs of a [comparison](Self::is_compared), each as [a run of its own](Self::pane_run).
+    #[doc(hidden)]
+    pub fn sides(&self) -> Option<[Run; 2]> {
+        let run = self.is_compared().then(|| self.edits())?;
+        Some([self.pane_run(&run, 0)?, self.pane_run(&run, 1)?])
+    }
+
+    /// Shows two single runs side by side, with this session's seed, program and cursor.
+    ///
+    /// # Errors
+    /// As [`Session::go_to`].
+    #[doc(hidden)]
+    pub fn fork_into(&mut self, sides: &[Run; 2]) -> Result<(), RunError> {
+        let [first, second] = sides
+            .each_ref()
+            .map(|run| run.with_all_params(self.system()));
+        let mut twins = TWINS.map(|(id, title)| Pane {
+            id: id.to_owned(),
+            title: title.to_owned(),
+            ..Pane::default()
+        });
+        twins[1].set = second.params;
+        self.keep_until(self.end());
+        self.go_to(&Run {
+            params: first.params,
+            panes: twins.to_vec(),
+            commands: merged(&first.commands, &second.commands),
+            ..self.edits()
+        })
+    }
+
     /// Whether both runs of a comparison have been given another program since it began.
     #[doc(hidden)]
     pub fn has_new_program_since_fork(&self) -> bool {

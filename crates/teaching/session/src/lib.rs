@@ -22,6 +22,7 @@ pub mod events;
 mod fork;
 mod goals;
 pub mod label;
+pub mod names;
 mod original;
 pub mod playground;
 mod progress;

@@ -145,7 +145,16 @@ impl Samples {
     pub fn new(session: &Session, every: Span) -> Self {
         Self {
             run: session.edits(),
-            panes: copies(session),
+            ..Self::of_labs(copies(session), every)
+        }
+    }
+
+    /// Begins with runs that need not belong to one session.
+    #[doc(hidden)]
+    pub fn of_labs(panes: Vec<Lab>, every: Span) -> Self {
+        Self {
+            run: Run::default(),
+            panes,
             every: every.max(Span::from_nanos(1)),
             next: Time::ZERO,
             table: Table::default(),

@@ -10,6 +10,7 @@
 //! `story=9.…` is an edited copy of the lesson, and `#/05-sharding?edit` the editor of such copies.
 //! `#/hash?hashes=8.…` is the hash playground, which reads that code itself.
 //! So does `#/practice` with its `problem=` and `topic=`.
+//! After a run, `end=…&question&before=3.…` is [its comparison](SavedComparison).
 //! `#/?search` is the course page at its search field.
 
 use std::fmt;
@@ -17,7 +18,9 @@ use std::fmt;
 use faultline_curriculum::{Lesson, fragment};
 use faultline_run::format::SavedRun;
 use faultline_run::format::v0::Openings;
-use faultline_run::{LinkError, MAX_LINK_CHARS, MAX_NAME_BYTES, Run, is_name, without_sentence};
+use faultline_run::{
+    LinkError, MAX_LINK_CHARS, MAX_NAME_BYTES, Run, SavedComparison, is_name, without_sentence,
+};
 
 use crate::menu;
 use crate::story::Story;
@@ -46,6 +49,8 @@ pub enum Address {
         code: Option<String>,
         /// A story's code as it stands in the address; read by [`Address::story`].
         story: Option<String>,
+        /// The text of the run's comparison, or empty; read by [`Address::comparison`].
+        comparison: String,
         /// Only the stage, for other people's pages.
         embed: bool,
     },
@@ -213,9 +218,11 @@ impl Address {
             })?;
         let mut code = None;
         let mut story = None;
+        let mut comparison = Vec::new();
         let mut embed = false;
         for part in query.split('&').filter(|part| !part.is_empty()) {
             match part.split_once('=') {
+                _ if SavedComparison::has_part(part) => comparison.push(part),
                 None if part == "embed" => embed = true,
                 None if matches!(part, "text" | "edit" | "article") => {}
                 Some(("step" | "edit", id)) if is_name(id) => {}
@@ -243,6 +250,7 @@ impl Address {
             slug: slug.to_owned(),
             code: code.map(str::to_owned),
             story: story.map(str::to_owned),
+            comparison: comparison.join("&"),
             embed,
         })
     }
@@ -253,6 +261,7 @@ impl Address {
             slug: slug.to_owned(),
             code: None,
             story: None,
+            comparison: String::new(),
             embed: false,
         }
     }
@@ -274,6 +283,7 @@ impl Address {
             slug: saved.run.name().to_owned(),
             code: Some(saved.to_link()?),
             story: None,
+            comparison: String::new(),
             embed,
         })
     }
@@ -287,6 +297,7 @@ impl Address {
             slug: slug.to_owned(),
             code: None,
             story: Some(story.to_link()?),
+            comparison: String::new(),
             embed,
         })
     }
@@ -298,6 +309,27 @@ impl Address {
             *story = lesson.and_then(|lesson| lesson.story.clone());
         }
         self
+    }
+
+    /// The same address with a comparison for its run, if one is given.
+    #[must_use]
+    pub fn comparing(mut self, saved: Option<&SavedComparison>) -> Address {
+        if let (Address::Lesson { comparison, .. }, Some(saved)) = (&mut self, saved) {
+            *comparison = saved.to_string();
+        }
+        self
+    }
+
+    /// The comparison that accompanies the run in this address.
+    pub fn comparison(&self) -> Option<SavedComparison> {
+        match self {
+            Address::Lesson {
+                code: Some(_),
+                comparison,
+                ..
+            } if !comparison.is_empty() => Some(SavedComparison::read(comparison)),
+            _ => None,
+        }
     }
 
     /// Whether it shows only the stage, for embedding in other pages.
@@ -390,11 +422,17 @@ impl fmt::Display for Address {
                 slug,
                 code,
                 story,
+                comparison,
                 embed,
             } => {
                 let run = code.as_deref();
                 let story = story.as_deref();
-                f.write_str(&fragment::of_codes(slug, run, story, *embed))
+                if run.is_none() || comparison.is_empty() {
+                    return f.write_str(&fragment::of_codes(slug, run, story, *embed));
+                }
+                let codes = fragment::of_codes(slug, run, story, false);
+                let embed = if *embed { "&embed" } else { "" };
+                write!(f, "{codes}&{comparison}{embed}")
             }
         }
     }

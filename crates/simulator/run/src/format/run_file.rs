@@ -18,6 +18,7 @@
 //! Like a link, a file is untrusted. It has a size limit, a strict schema and the limits of links,
 //! and every error is one line.
 
+mod compared;
 mod first_release;
 
 use faultline_runtime::text::shortened;
@@ -27,10 +28,11 @@ use serde::de::{Deserialize, Deserializer, Error as _, IgnoredAny};
 use super::SavedRun;
 use super::layout::{Members, lines, member, quoted};
 use super::v0::Openings;
+use crate::SavedComparison;
 use crate::link::LinkError;
 use crate::run::{Pane, Panes, Run, TimedCommand};
 
-/// The version of the format that this release writes. It reads all earlier ones too.
+/// The version that this release writes for a run alone. It reads all earlier ones too.
 const VERSION: u32 = 3;
 /// The maximum size of a run file, which is several times what a link can hold.
 pub const MAX_FILE_BYTES: usize = 1 << 20;
@@ -55,7 +57,8 @@ pub enum RunFileError {
     /// Made by a later Faultline.
     #[error(
         "the run file has version {given}, made by a newer Faultline; this one reads versions up \
-         to {VERSION}, so update it or reload the page"
+         to {VERSION} and version {}, so update it or reload the page",
+        compared::VERSION
     )]
     Newer {
         /// The version given.
@@ -146,11 +149,32 @@ impl SavedRun {
         self.run.file_with(self.fingerprint)
     }
 
+    /// Writes a run file that also holds a comparison.
+    ///
+    /// # Errors
+    /// As [`Run::to_file`].
+    pub fn to_file_with(&self, comparison: &SavedComparison) -> Result<String, RunFileError> {
+        let text = compared::write(&self.to_file()?, &comparison.to_string());
+        check_size(&text)?;
+        Ok(text)
+    }
+
     /// Reads a run file of any release.
     ///
     /// # Errors
     /// As [`Run::from_file`].
     pub fn from_file(text: &str, openings: Openings) -> Result<Self, RunFileError> {
+        Ok(Self::with_comparison_from_file(text, openings)?.0)
+    }
+
+    /// Reads a run file, with its comparison if it has one.
+    ///
+    /// # Errors
+    /// As [`Run::from_file`].
+    pub fn with_comparison_from_file(
+        text: &str,
+        openings: Openings,
+    ) -> Result<(Self, Option<SavedComparison>), RunFileError> {
         check_size(text)?;
         // Some editors add a byte order mark.
         let text = text.trim_start_matches('\u{feff}');
@@ -165,16 +189,21 @@ impl SavedRun {
         match head.version {
             // Two releases wrote version 1. Only the first release's files have an "of" field.
             1 if head.of.is_none() => {}
-            1 | 2 => return Ok(first_release::read(text)?.upgrade(openings)?.into()),
-            VERSION => {}
+            1 | 2 => return Ok((first_release::read(text)?.upgrade(openings)?.into(), None)),
+            VERSION | compared::VERSION => {}
             0 => return Err(not_a_run_file("its version is not a positive whole number")),
             given => return Err(RunFileError::Newer { given }),
         }
-        let file: File = serde_json::from_str(text).map_err(malformed)?;
+        let (file, comparison) = if head.version == compared::VERSION {
+            let file: compared::ComparedFile = serde_json::from_str(text).map_err(malformed)?;
+            (file.run, Some(SavedComparison::read(&file.comparison)))
+        } else {
+            (serde_json::from_str::<File>(text).map_err(malformed)?, None)
+        };
         let fingerprint = file.fingerprint;
         let run = file.run()?;
         run.check_limits()?;
-        Ok(Self { run, fingerprint })
+        Ok((Self { run, fingerprint }, comparison))
     }
 }
 

@@ -235,6 +235,7 @@ fn addresses_lead_somewhere_or_say_why_not() {
         slug: slug.into(),
         code: code.map(str::to_owned),
         story: None,
+        comparison: String::new(),
         embed,
     };
     for (text, expected, written) in [

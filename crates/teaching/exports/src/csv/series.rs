@@ -4,10 +4,10 @@ use faultline_session::Session;
 use faultline_session::early_end::metrics_and_end;
 use faultline_session::samples::{Row, SAMPLE_EVENTS, Samples, Table};
 use faultline_sim::{Span, Time};
-use faultline_systems::Metrics;
+use faultline_systems::{Lab, Metrics};
 
 use super::{Cell, row};
-use crate::{ExportError, MAX_CELLS, MAX_ROWS, Progress};
+use crate::{ExportError, MAX_CELLS, MAX_ROWS, Progress, RunName};
 
 /// The number of events between checks of the table's size.
 const EVENTS_PER_CHECK: u64 = 100_000;
@@ -16,9 +16,8 @@ const EVENTS_PER_CHECK: u64 = 100_000;
 /// a node that joins adds columns.
 pub(crate) struct Series {
     samples: Samples,
-    /// The ids of the panes.
-    panes: Vec<String>,
-    /// The cursor's time, which is the time of the last row.
+    panes: Vec<RunName>,
+    /// The time of the last row.
     until: Time,
     /// Each pane's metrics at `until`.
     last: Vec<Metrics>,
@@ -30,10 +29,20 @@ pub(crate) struct Series {
 
 impl Series {
     pub(crate) fn of(session: &Session, every: Span) -> Result<Self, ExportError> {
-        let until = session.now();
-        let count = session.pane_count();
+        let panes = 0..session.pane_count();
+        let labs = panes.map(|pane| session.lab(pane).untraced()).collect();
+        Self::new(RunName::of_panes(session), labs, session.now(), every)
+    }
+
+    /// Begins with runs that have reached `until`.
+    pub(crate) fn new(
+        panes: Vec<RunName>,
+        labs: Vec<Lab>,
+        until: Time,
+        every: Span,
+    ) -> Result<Self, ExportError> {
         // The rows allowed for each pane, apart from its first and last.
-        let inner_rows_max = MAX_ROWS / count as u64 - 2;
+        let inner_rows_max = MAX_ROWS / labs.len() as u64 - 2;
         if every == Span::ZERO || until.as_nanos() / every.as_nanos() > inner_rows_max {
             return Err(ExportError::Interval {
                 given: every,
@@ -41,17 +50,11 @@ impl Series {
                 least: round_up(until.as_nanos() / inner_rows_max + 1),
             });
         }
-        let panes = 0..count;
         Ok(Self {
-            samples: Samples::new(session, every),
-            panes: panes
-                .clone()
-                .map(|pane| session.pane_id(pane).to_owned())
-                .collect(),
+            last: labs.iter().map(metrics_and_end).collect(),
+            samples: Samples::of_labs(labs, every),
+            panes,
             until,
-            last: panes
-                .map(|pane| metrics_and_end(session.lab(pane)))
-                .collect(),
             table: None,
             written: 0,
         })
@@ -80,7 +83,7 @@ impl Series {
             if left == 0 {
                 return Ok(Progress::at(self.until, self.until));
             }
-            let pane = (self.panes.len() > 1).then(|| &*self.panes[sampled.pane]);
+            let pane = (self.panes.len() > 1).then(|| &self.panes[sampled.pane]);
             write_row(table, sampled, pane, out);
             self.written += 1;
             left = left.saturating_sub(SAMPLE_EVENTS);
@@ -105,10 +108,11 @@ impl Series {
 
 /// A table of a session that was sampled already.
 pub(crate) fn table(session: &Session, table: &Table, out: &mut String) {
-    let several = session.pane_count() > 1;
+    let names = RunName::of_panes(session);
+    let several = names.len() > 1;
     header(table, several, out);
     for sampled in table.rows() {
-        let pane = several.then(|| session.pane_id(sampled.pane));
+        let pane = several.then(|| &names[sampled.pane]);
         write_row(table, sampled, pane, out);
     }
 }
@@ -117,19 +121,18 @@ fn header(table: &Table, several: bool, out: &mut String) {
     let pane = several.then_some("pane");
     let names = table.columns().map(|(_, name)| &**name);
     let head = ["time_ms"].into_iter().chain(pane).chain(names);
-    row(head.map(Cell::Text), out);
+    row(head.chain(several.then_some("title")).map(Cell::Text), out);
 }
 
-fn write_row(table: &Table, sampled: &Row, pane: Option<&str>, out: &mut String) {
+fn write_row(table: &Table, sampled: &Row, pane: Option<&RunName>, out: &mut String) {
     let cells = table.columns().map(|(column, _)| {
         let number = sampled.number(column);
         number.map_or(Cell::Empty, Cell::from)
     });
     let head = [Cell::Float(sampled.at.as_millis_f64())];
-    row(
-        head.into_iter().chain(pane.map(Cell::Text)).chain(cells),
-        out,
-    );
+    let id = pane.map(|name| Cell::Text(&name.id));
+    let title = pane.map(|name| Cell::Text(&name.title));
+    row(head.into_iter().chain(id).chain(cells).chain(title), out);
 }
 
 /// Rounds up to two significant digits, which are easier to read.

@@ -9,6 +9,7 @@ use faultline_experiments::{
 use faultline_session::Session;
 use faultline_sim::Time;
 
+use crate::experiment::carried::has_same_panes;
 use crate::panes;
 
 /// The number of events between checks of the clock.
@@ -46,6 +47,13 @@ impl Outlook {
 
     pub fn has_baseline(&self) -> bool {
         self.before.is_some()
+    }
+
+    /// The run that the one on the stage is compared with, if that has the same panes and differs.
+    pub fn earlier(&self) -> Option<&Outcome> {
+        let run = self.after.as_ref()?.run();
+        let before = self.before.as_ref();
+        before.filter(|before| has_same_panes(before.run(), run) && !before.is_of(run))
     }
 
     pub fn question(&self) -> Option<&'static Question> {
@@ -113,6 +121,13 @@ impl Outlook {
         self.before = baseline;
     }
 
+    /// Takes up a saved comparison. Without an earlier run, the baseline stays.
+    pub fn resume(&mut self, earlier: Option<Outcome>, question: Option<&'static Question>) {
+        self.before = earlier.or(self.before.take());
+        self.question = question;
+        self.freshness = Freshness::Changed;
+    }
+
     /// Makes both runs end at `end`.
     pub fn set_end(&mut self, end: Time) {
         // Drop a baseline with a program if it is too short, since its tape cannot be extended.
@@ -169,7 +184,8 @@ impl Outlook {
         let (summary, advice) = summarise(Comparison {
             after,
             before: self.before.as_ref(),
-            question: self.question,
+            // In *Compare*, the question's condition is true of only one of the panes.
+            question: self.question.filter(|_| titles.is_empty()),
             step: self.step.as_ref(),
             titles: &titles,
         });

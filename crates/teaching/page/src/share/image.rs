@@ -21,6 +21,7 @@ const MARGIN: f32 = 16.0;
 /// The height of a title, and of the row with the time and the legend.
 const LINE_HEIGHT: f32 = 26.0;
 const CLOCK_WIDTH: f32 = 90.0;
+const PERIOD_WIDTH: f32 = 230.0;
 
 /// The contents of an image.
 #[derive(Clone, Debug, PartialEq)]
@@ -103,9 +104,15 @@ impl Subject {
             }
             sheet.results(&views, &layout.results, focus);
         }
-        let (left, right) =
+        let (left, mut right) =
             Rect::new(0.0, stage.height, stage.width, LINE_HEIGHT).split_left(CLOCK_WIDTH);
         sheet.words(clock::seconds(session.now().as_nanos()).into(), left);
+        if let Some(summary) = self.summary.as_ref().filter(|_| shown != Shown::Mechanism) {
+            let (place, rest) = right.split_left(PERIOD_WIDTH);
+            let end = clock::seconds(summary.end.as_nanos());
+            sheet.words(format!("Results up to {end}").into(), place);
+            right = rest;
+        }
         if let Some(legend) = legend(&views[0]).filter(|_| shown != Shown::Mechanism) {
             sheet.panel(&legend, right);
         }
@@ -118,7 +125,12 @@ impl Subject {
             Shown::Mechanism => sentences::mechanism(view),
             _ => sentences::view(view),
         };
-        let description: Vec<_> = self.views(session).iter().flat_map(describe).collect();
+        let mut description: Vec<_> = self.views(session).iter().flat_map(describe).collect();
+        description.extend(
+            self.summary
+                .iter()
+                .map(|summary| summary.sentence.to_string()),
+        );
         let alt_text = Description {
             title: &panes::titles(session)[self.panes(session)].join("; "),
             description: &description.join(" "),

@@ -1,5 +1,6 @@
 //! Keeping the run in the address bar.
 
+use faultline_run::SavedComparison;
 use faultline_session::Session;
 use faultline_sharing::Address;
 
@@ -16,11 +17,15 @@ const WRITE_DELAY_WHILE_PLAYING_MS: u32 = 9_000;
 /// # Errors
 /// Why there is none: the run is too large for a link.
 pub fn address_of(session: &Session) -> Result<String, String> {
-    address_in(session, None)
+    address_in(session, None, None)
 }
 
-/// Like `address_of`, but within the edited copy whose code is `copy`, if given.
-fn address_in(session: &Session, copy: Option<&str>) -> Result<String, String> {
+/// Like `address_of`, but within the edited copy whose code is `copy`, and with a comparison.
+fn address_in(
+    session: &Session,
+    copy: Option<&str>,
+    comparison: Option<&SavedComparison>,
+) -> Result<String, String> {
     let mut saved = session.saved();
     // Leave an unedited protocol out of the address, so that a reload picks up any change to the
     // lesson's file.
@@ -32,6 +37,7 @@ fn address_in(session: &Session, copy: Option<&str>) -> Result<String, String> {
             address
                 .telling(session.lesson())
                 .with_edits(copy)
+                .comparing(comparison)
                 .to_string()
         })
         .map_err(|error| error.to_string())
@@ -59,10 +65,19 @@ impl LessonState {
         self.emit(Effect::StartTimer(Timer::Address, after_ms));
     }
 
+    /// Schedules a prompt write even while playing, for a change that a reload must not lose.
+    pub(crate) fn write_address_soon(&mut self) {
+        if self.content.placement() == Placement::Page {
+            self.is_address_due = true;
+            self.emit(Effect::StartTimer(Timer::Address, WRITE_DELAY_MS));
+        }
+    }
+
     pub(super) fn write_address(&mut self) {
         self.is_address_due = false;
+        let comparison = self.saved_comparison();
         // A run too large for a link keeps the address it had; Share says why.
-        let address = address_in(self.session(), self.content.copy()).ok();
+        let address = address_in(self.session(), self.content.copy(), comparison.as_ref()).ok();
         // Keep the current test case in the address, so that it survives a reload.
         let case = self.test_case().and_then(|case| case.link_code());
         let address = match (self.exercise.graded(self.session()), case) {

@@ -22,6 +22,7 @@ fn needs_whole_lesson(press: Press) -> bool {
         Press::Onward
             | Press::Advance
             | Press::Backward
+            | Press::Return
             | Press::Again
             | Press::Deeper
             | Press::NextLesson
@@ -40,6 +41,7 @@ impl LessonState {
             Press::Onward => self.go_onward(),
             Press::Advance => self.advance_by_remote(),
             Press::Backward => self.go_backward(),
+            Press::Return => self.go_to_step(self.session().step_index()),
             Press::Again => self.restart_lesson(),
             Press::Deeper => self.go_deeper(),
             Press::NextLesson => {
@@ -186,11 +188,17 @@ impl LessonState {
             }
             _ => selected.pane.min(last),
         };
-        self.try_change(|session| session.fork(pane));
+        let others = match selected.what {
+            Selection::None => Panes::All,
+            _ => Panes::Only(pane),
+        };
+        let shows_change = self.compare_pane(pane, others);
         // Send changes to the copy, since the reader will want to make it differ from the original.
         self.selection.set_target(Panes::Only(1));
-        self.status.announce(
-            "Comparing two runs. Your changes apply to the copy, and the original stays as it is.",
-        );
+        self.status.announce(if shows_change {
+            "Comparing the runs before and after your change. Further changes apply to the second."
+        } else {
+            "Comparing two runs. Your changes apply to the copy, and the original stays as it is."
+        });
     }
 }

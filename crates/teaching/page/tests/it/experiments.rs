@@ -19,7 +19,7 @@ use crate::support::{COURSE, QUESTION, SHARDING, STALE_READ, TWO_STORES, Tab, as
 
 const GOSSIP: &str = "#/gossip";
 const THREE_POINTS: &str = "#/05-sharding?step=three-points";
-const KEY_SYSTEMS: [&str; 7] = [
+pub const KEY_SYSTEMS: [&str; 7] = [
     "service",
     "rate-limit",
     "sharding",
@@ -112,11 +112,12 @@ fn a_screen_reader_hears_the_sentence_once_when_the_gesture_ends() {
 }
 
 #[test]
-fn a_link_does_not_include_the_run_before_a_change() {
+fn a_link_includes_the_run_before_a_change() {
     let mut tab = Tab::paused(GOSSIP);
     let copy = tab.adjust("fanout", "3").reload();
     assert_eq!(copy.moment(), tab.moment());
-    assert!(!copy.line_labels().contains(&"Before".to_owned()));
+    assert!(copy.line_labels().contains(&"Before".to_owned()));
+    assert_eq!(copy.sentence(), tab.sentence());
 }
 
 #[test]

@@ -82,6 +82,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
     let LinkContents {
         story,
         run,
+        comparison,
         is_older,
         mut expected,
     } = link::read(&address, &lesson).unwrap();
@@ -92,6 +93,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
             ..Extras::default()
         };
     }
+    extras.comparison = comparison;
     let fragment = text.trim_start_matches('#').to_owned();
     let SavedRun { run, fingerprint } =
         run.unwrap_or_else(|| first_run(&lesson, &extras.goals, &fragment).into());
@@ -208,6 +210,7 @@ impl Tab {
         let environment = Environment {
             has_letter_keys: true,
             summarise: Some(faultline_experiments::summarise),
+            find_question: Some(faultline_experiments::find_question),
             reduces_motion,
             progress: Rc::new(device.progress.borrow().clone()),
             ..Environment::default()
@@ -266,6 +269,7 @@ impl Tab {
                 Effect::SavePinnedPanel(panel) => self.device.pinned_panel.set(panel),
                 Effect::SaveVote(vote) => *self.device.vote.borrow_mut() = vote,
                 Effect::Record
+                | Effect::RecordEarlierRun
                 | Effect::LoadGoals
                 | Effect::LoadIncident
                 | Effect::LoadBriefs
@@ -295,6 +299,12 @@ impl Tab {
                     playback.change(|session| session.play(recorded)).unwrap();
                     playback.take_changes();
                     self.send(Message::Changed);
+                }
+            }
+            Effect::RecordEarlierRun => {
+                if let Some(request) = self.state.earlier_recording() {
+                    let recorded = Some(record(&request));
+                    self.send(Message::EarlierRunRecorded(Box::new((request, recorded))));
                 }
             }
             Effect::DecodeFeedback(code) => {

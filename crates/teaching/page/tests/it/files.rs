@@ -1,0 +1,213 @@
+//! The files that *Share* saves agree with the stage, wherever the cursor is.
+
+use std::collections::BTreeMap;
+
+use faultline_course::Panes;
+use faultline_course::export::{ExportError, Format};
+use faultline_experiments::{Side, questions};
+use faultline_page::clock;
+use faultline_page::intent::Intent;
+use faultline_page::keys::Press;
+use faultline_page::playback::HasPlayback as _;
+use faultline_page::share::animation::SIZE;
+use faultline_page::share::image::Subject;
+use faultline_sim::Span;
+use faultline_view::arrangement::Shown;
+use faultline_view::comparison::Headline;
+use serde_json::Value;
+
+use crate::experiments::KEY_SYSTEMS;
+use crate::support::{SHARDING, TWO_STORES, Tab};
+
+#[path = "../../../course/tests/it/export/csv.rs"]
+mod csv;
+
+const METRICS: Format = Format::Csv { every: None };
+const SERIES: Format = Format::Csv {
+    every: Some(Span::from_secs(5)),
+};
+
+type Row = BTreeMap<String, String>;
+
+fn file(tab: &Tab, format: Format) -> String {
+    tab.state.export(0, format).unwrap().finish().unwrap()
+}
+
+fn table(tab: &Tab, format: Format) -> Vec<Row> {
+    let lines = csv::read(&file(tab, format)).unwrap();
+    let row = |cells: &Vec<String>| lines[0].iter().cloned().zip(cells.clone()).collect();
+    lines[1..].iter().map(row).collect()
+}
+
+fn titles(rows: &[Row]) -> Vec<&str> {
+    let mut titles = Vec::new();
+    for row in rows {
+        if !titles.contains(&&*row["title"]) {
+            titles.push(&*row["title"]);
+        }
+    }
+    titles
+}
+
+/// Whether a headline's figure, such as "1.5 s", "74.6%" or "1,439", is a row's value rounded.
+fn is_rounded(figure: &str, row: &Row) -> bool {
+    let figure = figure.replace(',', "");
+    let mut words = figure.split([' ', '\u{a0}', '%']);
+    let digits = words.next().unwrap();
+    let (Ok(shown), Ok(value)) = (digits.parse::<f64>(), row["value"].parse::<f64>()) else {
+        return figure.to_lowercase().contains(&row["value"].to_lowercase());
+    };
+    let is_in_seconds = words.next() == Some("s") && row["unit"] == "ms";
+    let value = if is_in_seconds { value / 1e3 } else { value };
+    let decimals = digits.split_once('.').map_or(0, |(_, part)| part.len());
+    (value - shown).abs() <= 0.51 / 10_f64.powi(decimals as i32)
+}
+
+#[test]
+fn a_csv_has_the_headline_and_every_figure_of_the_sentence() {
+    for system in KEY_SYSTEMS {
+        let mut tab = Tab::paused(&format!("#/{system}"));
+        tab.send(Intent::Ask(&questions(system)[0]))
+            .seek(700)
+            .rest();
+        let playback = tab.state.playback();
+        let summary = playback.summary().unwrap();
+        let end = summary.end.as_millis_f64().to_string();
+        let rows = table(&tab, METRICS);
+        assert!(rows.iter().all(|row| row["time_ms"] == end), "{system}");
+
+        let headline = Headline::of(&playback.results(0)).unwrap().figure;
+        let mut after = rows.iter().filter(|row| row["pane"] == "after");
+        assert!(
+            after.any(|row| is_rounded(&headline, row)),
+            "{system}: {headline}"
+        );
+        let claims = summary.sentence.claims.iter();
+        for claim in claims.filter(|claim| !claim.figure.is_setting()) {
+            let id = match claim.side {
+                Side::Before => "before",
+                Side::After => "after",
+            };
+            let is_claimed = |row: &&Row| row["pane"] == id && *row["metric"] == *claim.figure.name;
+            let row = rows.iter().find(is_claimed).unwrap();
+            assert_eq!(
+                row["value"].parse().ok(),
+                claim.figure.number(),
+                "{claim:?}"
+            );
+        }
+
+        let series = table(&tab, SERIES);
+        assert_eq!(titles(&series), titles(&rows));
+        for last in &series[series.len() - 2..] {
+            assert_eq!(last["time_ms"], end);
+            for row in rows.iter().filter(|row| row["pane"] == last["pane"]) {
+                let sampled = last.get(&row["metric"]).filter(|cell| !cell.is_empty());
+                assert!(sampled.is_none_or(|cell| *cell == row["value"]), "{row:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_comparison_paused_early_has_the_same_winner_and_titles_as_the_stage() {
+    let mut tab = Tab::paused("#/service");
+    tab.adjust("policy", "random").rest();
+    assert_eq!(
+        titles(&table(&tab, METRICS)),
+        ["Before: with round robin", "After: with a random choice"]
+    );
+
+    tab.send(Press::Compare).seek(2_800).rest();
+    let rows = table(&tab, METRICS);
+    assert_eq!(titles(&rows), faultline_page::panes::titles(tab.session()));
+    let p95s = rows.iter().filter(|row| row["metric"] == "latency_ms_p95");
+    let shown = [0, 1].map(|pane| Headline::of(&tab.state.playback().results(pane)).unwrap());
+    let agree = shown.iter().zip(p95s);
+    assert_eq!(
+        agree
+            .filter(|(shown, row)| is_rounded(&shown.figure, row))
+            .count(),
+        2
+    );
+
+    tab.adjust_in(Panes::Only(1), "policy", "least-connections")
+        .rest();
+    assert_eq!(
+        titles(&table(&tab, METRICS)),
+        [
+            "Before: Round robin",
+            "Before: Random",
+            "Round robin",
+            "Least connections"
+        ]
+    );
+}
+
+#[test]
+fn no_file_of_a_result_depends_on_the_cursor() {
+    let mut tab = Tab::paused("#/bully");
+    tab.adjust("nodes", "4").rest();
+    let formats = [
+        METRICS,
+        SERIES,
+        Format::Json,
+        Format::JsonLines,
+        Format::ShiViz,
+    ];
+    let early = formats.map(|format| file(tab.seek(1_000), format));
+    let end = tab.state.results_end();
+    tab.send(Intent::Seek(end.as_nanos())).rest();
+    assert!(early == formats.map(|format| file(&tab, format)));
+
+    let object: Value = serde_json::from_str(&early[2]).unwrap();
+    assert_eq!(object["time_ms"].as_f64(), Some(end.as_millis_f64()));
+    assert_eq!(object["result"]["sentence"], tab.sentence());
+    assert_eq!(object["result"]["runs"][1]["params"]["nodes"], 4);
+}
+
+#[test]
+fn a_lessons_file_has_the_cursors_time_or_else_both_runs_of_its_slider() {
+    let tab = Tab::open(SHARDING);
+    let rows = table(&tab, METRICS);
+    let now = tab.session().now().as_millis_f64().to_string();
+    assert_eq!(rows[0]["time_ms"], now);
+    assert_eq!(titles(&rows), faultline_page::panes::titles(tab.session()));
+
+    let mut tab = Tab::open(TWO_STORES);
+    let own_titles = faultline_page::panes::titles(tab.session());
+    let control = tab.state.step_control().unwrap();
+    let rows = table(tab.send(control.set("3")).rest(), METRICS);
+    assert_eq!(titles(&rows)[0], format!("Before: {}", own_titles[0]));
+    assert_eq!(
+        titles(&rows)[2..],
+        faultline_page::panes::titles(tab.session())
+    );
+}
+
+#[test]
+fn no_file_is_made_of_a_result_that_is_out_of_date() {
+    let mut tab = Tab::paused("#/gossip");
+    let export = tab.adjust("fanout", "2").state.export(0, METRICS);
+    assert_eq!(export.err(), Some(ExportError::OnItsWay));
+}
+
+#[test]
+fn a_title_from_a_link_is_no_formula() {
+    let mut run = Tab::paused("#/bully").send(Press::Compare).session().run();
+    run.panes[0].title = "=1+1".to_owned();
+    let tab = Tab::open(&format!("#/bully?run={}", run.to_link().unwrap()));
+    for format in [METRICS, SERIES] {
+        assert_eq!(titles(&table(&tab, format))[0], "'=1+1");
+    }
+}
+
+#[test]
+fn an_image_of_a_result_names_its_period() {
+    let mut tab = Tab::paused("#/service");
+    tab.adjust("policy", "random").seek(2_800).rest();
+    let subject = Subject::of_stage(&tab.state).showing(Shown::Result);
+    let end = clock::seconds(tab.state.results_end().as_nanos());
+    let picture = subject.paint(tab.session(), SIZE);
+    assert!(picture.texts().contains(&&*format!("Results up to {end}")));
+}

@@ -73,6 +73,9 @@ impl LessonState {
         }
         let has_earlier_run = self.adopt(saved) || self.has_two_sides();
         self.experiment.carried.is_linked = has_earlier_run;
+        if has_earlier_run && self.content.is_playground() {
+            self.stage_view.lead_with_results();
+        }
     }
 
     /// Compares the run on the stage as `saved` says, and returns whether its earlier run fits.

@@ -16,6 +16,8 @@ pub struct StageView {
     /// The view of the step that a playing one leads to.
     destination: Option<Shown>,
     chosen: Option<Shown>,
+    /// The page has opened on a comparison, whose results come first where only one picture fits.
+    leads_with_results: bool,
     pane: Option<usize>,
     shows_every_pane: bool,
 }
@@ -46,7 +48,8 @@ impl StageView {
         }
         let chosen = self
             .chosen
-            .filter(|shown| self.has_room || *shown != Shown::Both);
+            .filter(|shown| self.has_room || *shown != Shown::Both)
+            .or((self.leads_with_results && !self.has_room).then_some(Shown::Result));
         chosen.unwrap_or_else(|| {
             // While a step plays, use the next step's view, so that a chart that it shows beside
             // the mechanism is seen growing from the start.
@@ -117,6 +120,7 @@ impl StageView {
     /// Switches to watching the run, which makes sure that the mechanism is visible.
     pub(crate) fn watch(&mut self) {
         self.is_live = true;
+        self.leads_with_results = false;
         self.chosen.take_if(|shown| *shown == Shown::Result);
     }
 
@@ -125,6 +129,11 @@ impl StageView {
         if !self.has_room {
             self.chosen.get_or_insert(Shown::Result);
         }
+    }
+
+    /// Like `prefer_results`, for a stage that has yet to be measured.
+    pub(crate) fn lead_with_results(&mut self) {
+        self.leads_with_results = true;
     }
 
     /// Resets the reader's choices, so that a new step is shown as its author meant it.

@@ -12,6 +12,7 @@ use faultline_page::playback::HasPlayback as _;
 use faultline_page::share::animation::SIZE;
 use faultline_page::share::image::Subject;
 use faultline_sim::Span;
+use faultline_systems::MetricValue;
 use faultline_view::arrangement::Shown;
 use faultline_view::comparison::Headline;
 use serde_json::Value;
@@ -121,15 +122,16 @@ fn a_comparison_paused_early_has_the_same_winner_and_titles_as_the_stage() {
     tab.send(Press::Compare).seek(2_800).rest();
     let rows = table(&tab, METRICS);
     assert_eq!(titles(&rows), faultline_page::panes::titles(tab.session()));
-    let p95s = rows.iter().filter(|row| row["metric"] == "latency_ms_p95");
-    let shown = [0, 1].map(|pane| Headline::of(&tab.state.playback().results(pane)).unwrap());
-    let agree = shown.iter().zip(p95s);
-    assert_eq!(
-        agree
-            .filter(|(shown, row)| is_rounded(&shown.figure, row))
-            .count(),
-        2
-    );
+    let end = tab.state.results_end();
+    let session = tab.send(Intent::Seek(end.as_nanos())).rest().session();
+    for pane in 0..2 {
+        let metrics = session.lab(pane).metrics();
+        let is_p95 = |name: &str| name == "latency_ms_p95";
+        let (_, at_end) = metrics.iter().find(|(name, _)| is_p95(name)).unwrap();
+        let mut p95s = rows.iter().filter(|row| is_p95(&row["metric"]));
+        let saved: f64 = p95s.nth(pane).unwrap()["value"].parse().unwrap();
+        assert_eq!(MetricValue::Float(saved), *at_end);
+    }
 
     tab.adjust_in(Panes::Only(1), "policy", "least-connections")
         .rest();

@@ -43,8 +43,8 @@ pub fn first_sweep(system: &str) -> Option<FirstSweep> {
             "",
         ),
         "gossip" => ("spread_ms", "nodes=4,8,16,32,64", "mode"),
-        "bully" => ("leaderless_ms", "timeout", ""),
-        "quorum" => ("read_ms", "r=1..3", "n=3,5,9"),
+        "bully" => ("elections", "timeout", ""),
+        "quorum" => ("stale_reads", "r=1..4", "w=1..3"),
         "raft" => ("elections", "election_timeout=600ms..2s:200ms", "pre_vote"),
         "kv" => ("read_ms", "latency", "reads"),
         "canary" => ("blocked_ms", "latency=200ms..1.6s:200ms", ""),
@@ -55,6 +55,26 @@ pub fn first_sweep(system: &str) -> Option<FirstSweep> {
         "datacenter" => ("latency_ms_p95", "rate", ""),
         // Its axis depends on the design: see `designs::load_axis`.
         "studio" => ("wait_ms_p99", "", ""),
+        // The lessons' protocols for which the first number and the first choice show little,
+        // usually because that choice matters only after a fault.
+        "two-generals" => ("attackers", "latency=400ms..2.4s:400ms", ""),
+        "clock-skew" => (
+            "longest_wait",
+            "latency=200ms..1s:200ms",
+            "stamps=local,wait",
+        ),
+        "vector-clocks" => ("undelivered", "latency=1s..8s:1s", ""),
+        "crdts" => ("state_size", "rate", "merge"),
+        "leases" => ("updates", "lease=1s..8s:1s", "work=0.5s,1.5s,3s"),
+        "primary-backup" => ("timeouts", "latency=200ms..1s:200ms", "sync"),
+        "isolation" => ("aborts", "latency=50ms..250ms:50ms", "level=si,ser"),
+        "sessions" => ("missed_own", "lag=0s..2s:250ms", "design=any,causal"),
+        "mapreduce" => ("job_time", "work", "latency=50ms,200ms,400ms"),
+        "chain" => ("write_latency", "latency=100ms..500ms:100ms", ""),
+        "invalidation" => ("stale_hits", "latency=400ms..2s:400ms", "deletes"),
+        "outbox" => ("repeats_ignored", "latency=400ms..2.4s:400ms", ""),
+        "byzantine" => ("attackers", "generals=3,4", "traitors=none,lieutenant"),
+        "fsync" => ("slowest_write", "rate=30..120:30", "sync"),
         _ => return None,
     };
     Some(FirstSweep {

@@ -98,7 +98,14 @@ impl Form {
             .copied()
             .find(|spec| !is_number(spec) && Some(*spec) != against);
         let name = |spec: Option<&'static ParamSpec>| spec.map_or("", |spec| spec.name);
-        let (metric, against, by) = match (&form.load, first_sweep(system.name)) {
+        // A user's protocol may have the name of one of ours, but other parameters.
+        let has_param = |text: &str| {
+            let wanted = text.split_once('=').map_or(text, |(name, _)| name);
+            wanted.is_empty() || params.iter().any(|spec| spec.name == wanted)
+        };
+        let usual = first_sweep(system.name);
+        let usual = usual.filter(|sweep| has_param(sweep.against) && has_param(sweep.by));
+        let (metric, against, by) = match (&form.load, usual) {
             (Some(load), _) => (load.sweep.metric, LOAD, load.sweep.by),
             (None, Some(sweep)) => (sweep.metric, sweep.against, sweep.by),
             (None, None) => ("", name(against), name(by)),

@@ -67,6 +67,15 @@ impl Curves {
             && (0..self.plan.lines.len()).all(|line| self.is_constant(self.plan.metric_of(line)))
     }
 
+    /// Whether there are several lines, and all have the same results for a metric.
+    fn lines_coincide(&self, metric: &str) -> bool {
+        let mut places = self.places();
+        self.plan.lines.len() > 1
+            && places.all(|(line, stop)| {
+                self.samples_of(metric, line, stop) == self.samples_of(metric, 0, stop)
+            })
+    }
+
     /// Whether a metric tells the lines apart, going by the first seed.
     fn separates_lines(&self, metric: &str) -> bool {
         let mut gaps = 0.0;
@@ -81,16 +90,17 @@ impl Curves {
         gaps > DISTINCT_GAP_SHARE * highest * self.stops().len() as f64
     }
 
-    /// A more informative metric to plot instead. One is suggested if the finished chart is flat,
-    /// or if the system has no predefined sweep and the chart's lines coincide.
+    /// A more informative metric to plot instead. One is suggested if the finished chart is flat or
+    /// its lines coincide. In a system with no predefined sweep, it is enough that they are close.
     pub fn livelier_metric(&self) -> Option<&'static str> {
         let all = self.system.metrics.iter().map(|spec| spec.name);
         let names = self.system.charts.iter().copied().chain(all);
         let mut varying = names.filter(|name| !self.is_constant(name));
-        let is_uninformative = self.is_flat()
-            || self.pending().next().is_none()
-                && first_sweep(self.system.name).is_none()
-                && !self.separates_lines(&self.plan.metric);
+        let hides_lines = || match first_sweep(self.system.name) {
+            Some(_) => self.lines_coincide(&self.plan.metric),
+            None => !self.separates_lines(&self.plan.metric),
+        };
+        let is_uninformative = self.is_flat() || self.pending().next().is_none() && hides_lines();
         if !is_uninformative || self.has_unfinished() {
             return None;
         }

@@ -1,7 +1,7 @@
 //! Writes a chart's text, so that no label covers another.
 
 use super::layout::{Header, Layout, SAMPLE};
-use super::{Chart, Stretch};
+use super::{Chart, Note, Stretch};
 use crate::display::{Anchor, Bounds, Family, Point, Rect, Stroke, TargetKind};
 use crate::measure;
 use crate::mechanism::{Pen, TextStyle};
@@ -330,13 +330,18 @@ impl Labels<'_, '_> {
         let Self { chart, layout, .. } = *self;
         let plot = &layout.plot;
         let row = layout.row;
-        for note in chart
-            .notes
-            .iter()
-            .filter(|note| plot.x.range.contains(note.at.0))
-        {
+        for (index, note) in chart.notes.iter().enumerate() {
             let at = plot.place(note.at);
-            let style = self.style(note.tone).bold();
+            // Where lines coincide, their value is written once, in the colour of none of them.
+            let is_twin = |other: &Note| {
+                other.words == note.words && plot.place(other.at).distance(at) < 0.5 * row
+            };
+            if !plot.x.range.contains(note.at.0) || chart.notes[..index].iter().any(is_twin) {
+                continue;
+            }
+            let is_shared = chart.notes[index + 1..].iter().any(is_twin);
+            let tone = if is_shared { Tone::Ink } else { note.tone };
+            let style = self.style(tone).bold();
             let beside = style.width(&note.words) / 2.0 + 0.5 * row;
             let sides = [
                 (-1.0, -0.6),

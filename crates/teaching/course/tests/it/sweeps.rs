@@ -288,6 +288,83 @@ fn every_playground_suggests_a_sweep_and_valid_values_for_every_parameter() {
     }
 }
 
+fn playground_of(system: &'static SystemInfo) -> Session {
+    Session::open_among(&[system], &Course::default(), playground::opening(system)).unwrap()
+}
+
+#[test]
+fn a_playgrounds_first_sweep_varies_and_has_no_two_lines_alike() {
+    let systems = course().systems().into_iter();
+    for system in systems.filter(|system| first_sweep(system.name).is_some()) {
+        let session = playground_of(system);
+        // Programs need the Python engine, and a design's axis is tested with the designs.
+        if system.protocol.is_some() || !session.code().is_empty() || system.takes_design() {
+            continue;
+        }
+        let mut plan = Form::suggested(&session).plan().unwrap();
+        plan.seeds = 1;
+        let curves = Curves::compute(plan, None).unwrap();
+        assert!(!curves.is_flat(), "{}", system.name);
+        let means = |line| {
+            let stops = 0..curves.stops().len();
+            Vec::from_iter(stops.map(|stop| curves.point(line, stop).map(|point| point.mean)))
+        };
+        for line in 0..curves.titles().len() {
+            let is_distinct = (0..line).all(|other| means(other) != means(line));
+            assert!(is_distinct, "{}: {}", system.name, curves.titles()[line]);
+        }
+    }
+}
+
+#[test]
+fn the_first_sweep_of_quorums_has_stale_reads_exactly_where_quorums_need_not_overlap() {
+    let form = Form::suggested(&playground_of(system("quorum")));
+    let curves = Curves::compute(form.plan().unwrap(), None).unwrap();
+    assert_eq!((curves.stops().len(), curves.titles().len()), (4, 3));
+    for (r, w) in (1..=4).flat_map(|r| (1..=3).map(move |w| (r, w))) {
+        let stale = curves.point(w - 1, r - 1).unwrap().mean;
+        assert_eq!(stale > 0.0, r + w <= 4, "R = {r}, W = {w}");
+    }
+}
+
+#[test]
+fn coinciding_lines_give_way_to_a_metric_that_tells_them_apart() {
+    let mut form = Form::suggested(&playground_of(system("quorum")));
+    form.set(Field::Metric, "read_ms");
+    form.set(Field::Values, "1..3");
+    form.set(Field::By, "n");
+    form.set(Field::ByValues, "3, 5, 9");
+    let curves = |form: &Form| Curves::compute(form.plan().unwrap(), None).unwrap();
+    let ends = |form: &Form| [0, 2].map(|line| curves(form).point(line, 0).unwrap().mean);
+    let [few, many] = ends(&form);
+    assert_eq!(few, many);
+    form.set(Field::Metric, curves(&form).livelier_metric().unwrap());
+    let [few, many] = ends(&form);
+    assert_ne!(few, many);
+}
+
+#[test]
+fn coinciding_lines_are_each_named_and_share_one_value() {
+    let mut form = Form::suggested(&playground_of(system("quorum")));
+    form.set(Field::Metric, "read_ms");
+    form.set(Field::Values, "1..3");
+    form.set(Field::By, "n");
+    form.set(Field::ByValues, "3, 4, 5, 9");
+    let curves = Curves::compute(form.plan().unwrap(), None).unwrap();
+    for size in [Size::new(950.0, 440.0), Size::new(320.0, 260.0)] {
+        let mut list = DisplayList::new();
+        curves.chart(Some(1)).paint(size, &mut list).unwrap();
+        let faults = legibility::faults(&list, size);
+        assert!(faults.is_empty(), "{faults:?}");
+        let texts = list.texts();
+        let is_value = |text: &&&str| text.ends_with("ms") && text.contains('.');
+        assert_eq!(texts.iter().filter(is_value).count(), 1, "{texts:?}");
+        for title in curves.titles() {
+            assert!(texts.contains(&title.as_str()), "{texts:?}");
+        }
+    }
+}
+
 fn breaker_with(params: &[(&str, &str)]) -> Session {
     let mut run = Run::of_system("breaker", 1);
     run.params = Vec::from_iter(

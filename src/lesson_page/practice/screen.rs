@@ -247,9 +247,12 @@ impl ProblemView<'_> {
         let can_skip = practice.answered().is_none() && !page.state.is_voting();
         let skip =
             can_skip.then(|| self.button("why", "similar", "Try a similar one", Press::Next));
+        let same_kind = (practice.offers_same_kind(page.state))
+            .then(|| self.button("btn", "same-kind", "Another of this kind", Press::Next));
         el("div")
             .class("go problem-actions")
             .child_some(main)
+            .child_some(same_kind)
             .child_some(explore)
             .child_some(skip)
     }

@@ -157,6 +157,20 @@ impl Practice {
         })
     }
 
+    /// Whether a second button offers another problem of this kind, because the main one may lead
+    /// to a different kind.
+    pub fn offers_same_kind(&self, page: &LessonState) -> bool {
+        self.has_verdict && self.next(page) == Next::Any
+    }
+
+    /// The problem to which the main button leads after the verdict.
+    fn next(&self, page: &LessonState) -> Next {
+        match &self.answer {
+            Some(answer) if answer.is_right && !page.is_presenting() => Next::Any,
+            _ => Next::Similar,
+        }
+    }
+
     fn submit(&mut self, page: &mut LessonState, text: &str) {
         let value = match &self.problem.unit {
             Some(unit) => {
@@ -287,8 +301,7 @@ impl Practice {
             None if page.is_presenting() => self.reveal(page),
             None => page.emit(Effect::Focus(Control::FirstOffer)),
             Some(_) if !self.has_verdict => page.playback.seek(self.problem.ends_at()),
-            Some(answer) if answer.is_right && !page.is_presenting() => self.host.draw(Next::Any),
-            Some(_) => self.host.draw(Next::Similar),
+            Some(_) => self.host.draw(self.next(page)),
         }
     }
 

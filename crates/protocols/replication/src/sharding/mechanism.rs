@@ -136,7 +136,7 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
         note,
         progress,
         ring,
-        dial: Dial::new(run).map(Rc::new),
+        dial: Dial::new(run, held).map(Rc::new),
         samples: (is_modulo && keys.compares_hashes()).then(|| Rc::new(Samples::new(run))),
         remainders: Remainders::new(&locator)
             .filter(|_| is_modulo && !keys.compares_hashes())

@@ -3,6 +3,8 @@
 use faultline_course::author::{Files, compile, lint, practice_of};
 use faultline_practice::{Problem, ProblemId, Topic, survey};
 use faultline_systems::find;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::{mechanism, picture};
 
 use crate::lessons::{course, lessons};
 use crate::tiny;
@@ -261,4 +263,40 @@ fn released_addresses_open_problems_with_the_same_answers() {
         let problem = topic.draw(kind, find(&topic.system).unwrap(), id.seed);
         assert_eq!(problem.unwrap().right_option().value, answer, "{address}");
     }
+}
+
+fn hashing_problem(kind: &str, seed: u64) -> Problem {
+    let topic = practice_of(&lessons(), course().lesson("05-sharding").unwrap()).unwrap();
+    let problem = topic.draw(topic.kind(kind).unwrap(), find("sharding").unwrap(), seed);
+    problem.unwrap()
+}
+
+#[test]
+fn a_verdict_on_an_expectation_also_gives_the_figure_on_the_stage() {
+    assert_eq!(
+        hashing_problem("share", 915_612).result,
+        "expect about 22 to move. In this run, 32 moved."
+    );
+    for seed in faultline_testing::seeds(8, 200) {
+        let problem = hashing_problem("share", seed);
+        let mut lab = problem.session().unwrap().lab(0).clone();
+        assert!(lab.seek(problem.ends_at(), u64::MAX).reached);
+        let count = problem.result.rsplit(' ').nth(1).unwrap();
+        let is_on_stage = picture::says(&lab.view(), &format!("{count} moved"));
+        assert!(is_on_stage, "{seed}: {}", problem.result);
+    }
+}
+
+#[test]
+fn a_node_that_has_left_the_ring_is_not_drawn() {
+    let problem = hashing_problem("owner", 287_675);
+    assert!(problem.ask.contains("Node B, at 67°, has left."));
+    assert_eq!(problem.right_option().value, "A");
+    let view = problem.session().unwrap().lab(0).view();
+    let mut list = DisplayList::new();
+    let size = Size::new(600.0, 500.0);
+    mechanism::paint(&view, size, &problem.focus(false), &mut list);
+    let is_drawn = ["A", "B", "C", "D"].map(|name| list.texts().contains(&name));
+    assert_eq!(is_drawn, [true, false, true, true]);
+    assert!(!view.mechanism.describe().concat().contains("node B is at"));
 }

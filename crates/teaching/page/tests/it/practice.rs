@@ -5,7 +5,9 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 
 use faultline_course::author::practice_of;
+use faultline_page::Message;
 use faultline_page::intent::Intent;
+use faultline_page::keys::Press;
 use faultline_page::opening::Opening;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::practice::choosing::{self, Pool};
@@ -179,6 +181,23 @@ fn a_click_on_a_node_answers() {
     assert_eq!(practice(&tab).feedback().unwrap().is_right, Some(true));
     tab.rest().press("Enter");
     assert_eq!(*site.requests.borrow(), [Next::Any]);
+}
+
+#[test]
+fn a_right_answer_offers_the_next_one_of_its_kind() {
+    let site = Rc::default();
+    let offers = |tab: &Tab| practice(tab).offers_same_kind(&tab.state);
+    let (mut tab, problem) = open(&site, BURST, 1);
+    assert!(!offers(
+        tab.send(answer_with(&problem.right_option().value))
+    ));
+    assert!(offers(tab.rest()));
+    tab.rest().send(Message::Press(Press::Next));
+    assert_eq!(*site.requests.borrow(), [Next::Similar]);
+    // After a wrong answer, the main button leads there.
+    assert!(!offers(
+        open(&site, BURST, 2).0.send(answer_with("999")).rest()
+    ));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use faultline_view::{Label, Tone, Topology};
 use super::super::hashing::Hash;
 use super::lookup::{DRAG_HINTS, FIELD_HEIGHT, FIELD_WIDTH, Lookup, key_dot, key_field, name};
 use super::ring::{Ring, glow, halo, origin};
-use super::{Hasher, OWNERS, Sharding, StoreId, Strategy, followed, tone};
+use super::{Hasher, KeySet, OWNERS, Sharding, StoreId, Strategy, followed, tone};
 
 /// The most nodes that a dial shows. SHA-256 puts a fifth node so close to the first that they
 /// would cover each other.
@@ -21,7 +21,7 @@ const MIN_GAP_TURNS: f32 = 0.072;
 const OWNER_LABEL_MIN_RADIUS: f32 = 8.4;
 
 pub struct Dial {
-    /// Each storage node's place in turns, including those that have left.
+    /// Each storage node's place in turns. One that has left is kept until its keys are gone.
     nodes: Vec<(StoreId, f32)>,
     /// The key that was located or looked up, and its place.
     key: Option<(String, f32)>,
@@ -30,7 +30,7 @@ pub struct Dial {
 impl Dial {
     /// The dial for a run. None unless the run has a SHA-256 ring of few nodes, with one point
     /// each.
-    pub fn new(run: &Scene<Sharding>) -> Option<Self> {
+    pub fn new(run: &Scene<Sharding>, held: &[KeySet]) -> Option<Self> {
         let keys = run.config();
         let nodes = run.system.nodes();
         let count = run.node_count() as usize - 1;
@@ -47,8 +47,10 @@ impl Dial {
             .located
             .as_ref()
             .or(followed(run).map(|lookup| &lookup.key));
+        let is_present = |node: &StoreId| nodes.has(*node) || held[node.index()].count_ones(..) > 0;
+        let present = StoreId::all().take(count).filter(is_present);
         fits.then(|| Self {
-            nodes: StoreId::all().take(count).map(position).collect(),
+            nodes: present.map(position).collect(),
             key: key.map(|key| (name(key), keys.hash(key).turn() as f32)),
         })
     }
@@ -109,7 +111,7 @@ impl Dial {
             paint_corners(moved.map(Lookup::owner), orbit, pen);
         }
 
-        let mut unlabelled = cluster.clone();
+        let mut unlabelled = self.present_part(cluster);
         for node in &mut unlabelled.nodes {
             node.caption = Label::default();
             if !shows_owners {
@@ -117,8 +119,8 @@ impl Dial {
             }
         }
         let mut positions = vec![center];
-        for &(node, _) in &self.nodes {
-            let at = center.at_turn(orbit, self.drawn_turn(node));
+        for &(node, turn) in &self.nodes {
+            let at = center.at_turn(orbit, self.drawn_turn(node, turn));
             match moved {
                 Some(moved) if moved.owner() == node => glow(at, radius, pen),
                 Some(_) => {}
@@ -134,10 +136,38 @@ impl Dial {
         layout.paint(&unlabelled, pen);
     }
 
+    /// The cluster without the nodes that are gone.
+    fn present_part(&self, cluster: &Topology) -> Topology {
+        let stores = self.nodes.iter().map(|(node, _)| node.index() + 1);
+        let kept: Vec<usize> = std::iter::once(0).chain(stores).collect();
+        let renumber = |ends: [&mut u32; 2]| {
+            ends.into_iter().all(|end| {
+                let place = kept.iter().position(|old| *old == *end as usize);
+                place.inspect(|place| *end = *place as u32).is_some()
+            })
+        };
+        let mut part = cluster.clone();
+        part.nodes = kept.iter().map(|old| cluster.nodes[*old].clone()).collect();
+        part.sides = Vec::from_iter(
+            kept.iter()
+                .filter_map(|old| cluster.sides.get(*old))
+                .copied(),
+        );
+        (part.links).retain_mut(|link| renumber([&mut link.a, &mut link.b]));
+        (part.messages).retain_mut(|message| renumber([&mut message.from, &mut message.to]));
+        (part.losses).retain_mut(|loss| renumber([&mut loss.from, &mut loss.to]));
+        part
+    }
+
+    /// A node's true position in turns, unless it is gone.
+    fn turn(&self, node: StoreId) -> Option<f32> {
+        let found = self.nodes.iter().find(|(other, _)| *other == node);
+        found.map(|(_, turn)| *turn)
+    }
+
     /// The position at which a node is drawn, in turns. Close neighbours are nudged apart, but
     /// their circles still cover their true positions.
-    fn drawn_turn(&self, node: StoreId) -> f32 {
-        let turn = self.nodes[node.index()].1;
+    fn drawn_turn(&self, node: StoreId, turn: f32) -> f32 {
         let others = self.nodes.iter().filter(|(other, _)| *other != node);
         let pushes = others.map(|(_, other)| {
             let apart = turn - other;
@@ -197,12 +227,13 @@ impl Dial {
         let at = center.at_turn(track, turn);
         let line = pen.outline(Tone::Ink);
         pen.line(at, center.at_turn(outer, turn), line);
-        if let Some((progress, owner)) = walk {
+        if let Some((progress, owner)) = walk
+            && let Some(position) = self.turn(owner)
+        {
             // A node that was nudged away from a neighbour may be drawn just before a key that it
             // owns.
-            let position = self.nodes[owner.index()].1;
-            let walk_turns =
-                ((position - turn).rem_euclid(1.0) + self.drawn_turn(owner) - position) * progress;
+            let nudge = self.drawn_turn(owner, position) - position;
+            let walk_turns = ((position - turn).rem_euclid(1.0) + nudge) * progress;
             if walk_turns > 0.0 {
                 let steps = (walk_turns * 40.0).ceil() as u8;
                 let corner = |step| {

@@ -456,13 +456,6 @@ impl LessonEntry {
     pub fn is_in_course(self) -> bool {
         Self::find(&self.0.slug).is_some()
     }
-
-    /// The lesson that follows in the course.
-    pub fn following(self) -> Option<Self> {
-        let mut lessons = course().syllabus().map(Self);
-        lessons.find(|other| *other == self)?;
-        lessons.next()
-    }
 }
 
 impl PartialEq for LessonEntry {

@@ -6,7 +6,6 @@ use faultline_systems::text::pluralise;
 use super::tile::progress_picture;
 use crate::app::el::{El, el};
 use crate::app::journey::{self, Journey};
-use crate::app::outline;
 use crate::app::{Site, dom, next_path};
 use crate::content::LessonEntry;
 
@@ -70,18 +69,9 @@ pub fn progress(site: &Site, journey: &Journey, next: Option<LessonEntry>) -> El
 }
 
 fn continue_link(site: &Site, journey: &Journey, LessonEntry(lesson): LessonEntry) -> El {
-    let path = journey.next_path(outline::of_course());
-    if let Some(next) = path.filter(|(_, first)| first.slug == lesson.slug) {
-        return next_path::link(journey, &site.chosen_path, next)
-            .class("black")
-            .id("begin");
-    }
-    let verb = if journey.is_begun(lesson) {
-        "Continue"
-    } else {
-        "Next"
-    };
-    lesson_link(journey, lesson).text(format!("{verb}: {}", lesson.title))
+    next_path::to_lesson(journey, &site.chosen_path, lesson)
+        .class("black")
+        .id("begin")
 }
 
 fn lesson_link(journey: &Journey, lesson: &Lesson) -> El {

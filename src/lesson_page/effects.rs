@@ -104,6 +104,7 @@ impl LessonPage {
             Effect::WriteAddress(address) => self.address_bar.write(address.as_deref()),
             Effect::RestoreAddress => self.address_bar.restore(),
             Effect::LeaveEndPage => super::end_page::leave_entry(),
+            Effect::ForgetEndPage => super::end_page::rewrite_entry(None),
             Effect::Navigate(address) => dom::go(&address),
             // `static/article/goal.js` listens for these.
             Effect::ReturnToArticle { is_won: true } => dom::announce("goal-won"),

@@ -1,5 +1,5 @@
 //! The page that replaces a lesson's last step once the lesson has ended. It adds an entry to the
-//! browser's history, so that Back returns to the last step.
+//! browser's history, so that Back returns to the last step, and a reload does not.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
@@ -25,21 +25,41 @@ impl PageView<'_> {
     }
 }
 
-/// The `history.state` that identifies an entry as the end page's. It is the run's address, which
-/// distinguishes one ending from another.
-fn marker() -> JsValue {
-    dom::fragment().into()
+/// What the end page was showing, as its entry in the history records it.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Entry {
+    Questions,
+    Recap,
 }
 
-fn has_entry() -> bool {
-    let state = dom::window().history().and_then(|history| history.state());
-    state.is_ok_and(|state| state == marker())
+impl Entry {
+    /// Its `history.state`. That includes the run's address, which distinguishes one ending from
+    /// another.
+    fn marker(self) -> JsValue {
+        format!("{} {}", self as u8, dom::fragment()).into()
+    }
+}
+
+/// The history's current entry, if it is the end page's.
+pub(super) fn entry() -> Option<Entry> {
+    let state = dom::window().history().ok()?.state().ok()?;
+    let mut entries = [Entry::Questions, Entry::Recap].into_iter();
+    entries.find(|entry| entry.marker() == state)
+}
+
+/// Changes the end page's entry, if it has one. With `None`, it becomes an ordinary entry.
+pub(super) fn rewrite_entry(changed: Option<Entry>) {
+    if let Ok(history) = dom::window().history()
+        && entry().is_some()
+    {
+        let _ = history.replace_state(&changed.map_or(JsValue::NULL, Entry::marker), "");
+    }
 }
 
 /// Leaves the history entry for the end page, unless the browser's Back button has already done so.
 pub(super) fn leave_entry() {
     if let Ok(history) = dom::window().history()
-        && has_entry()
+        && entry().is_some()
     {
         let _ = history.back();
     }
@@ -53,9 +73,9 @@ pub(super) fn add_entry(on_back: Callback<()>) -> EventListener {
     let is_top = window.top().ok().flatten().as_ref() == Some(&window);
     if let Ok(history) = window.history()
         && is_top
-        && !has_entry()
+        && entry().is_none()
     {
-        let _ = history.push_state(&marker(), "");
+        let _ = history.push_state(&Entry::Questions.marker(), "");
     }
     EventListener::new(&window, "popstate", move |_| {
         // If the address has changed, the reader has navigated elsewhere, and the root component

@@ -516,6 +516,7 @@ impl LessonPage {
             requested_panel: site.handover.panel.take(),
             saved_vote: effects::saved_vote(),
             has_lecture: vote::browser::has_lecture(),
+            was_on_end_page: end_page::entry().is_some(),
             guest,
         };
         let (state, effects) = LessonState::open(opening, self.environment(ctx));

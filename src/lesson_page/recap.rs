@@ -9,7 +9,7 @@ use std::rc::Rc;
 use faultline_curriculum::glossary::Term;
 use faultline_curriculum::outline::GoalOutline;
 use faultline_curriculum::roadmap::MainPart;
-use faultline_curriculum::{Link, Step};
+use faultline_curriculum::{Lesson, Link, Step};
 use faultline_page::completion::{Completion, goals_so_far};
 use faultline_page::recap as taught;
 use faultline_page::state::RecapPage;
@@ -21,15 +21,16 @@ use faultline_view::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::end_page::Entry;
 use super::view::PageView;
 use super::{completion, end_page};
 use crate::app::el::{El, button_of, el};
-use crate::app::journey::ChosenPath;
+use crate::app::journey::{ChosenPath, Journey};
 use crate::app::outline::{self, outline};
 use crate::app::prose::blocks;
 use crate::app::quiz::{Quiz, QuizQuestion, Setting};
 use crate::app::{dom, journey, next_path, results};
-use crate::content::{LessonEntry, LessonRef, LoadFailed, copy, roadmap};
+use crate::content::{LessonRef, LoadFailed, copy, roadmap};
 use crate::workspace::keys::Press;
 use pages::Pages;
 
@@ -121,27 +122,40 @@ fn Ending(props: &Props) -> Html {
     let slug = lesson.0.slug.clone();
     let phase = use_state(|| Phase::Loading);
     let setter = phase.setter();
-    let begin = Callback::from(move |always_asks: bool| {
+    let begin = Callback::from(move |asking: Asking| {
         let setter = setter.clone();
         let slug = slug.clone();
         spawn_local(async move {
             setter.set(
-                load(&slug, main_part, always_asks)
+                load(&slug, main_part, asking)
                     .await
                     .unwrap_or(Phase::LoadFailed),
             );
         });
     });
-    let ask_again = begin.reform(|_| true);
+    let ask_again = begin.reform(|_| Asking::All);
     let on_back = props.on_back.clone();
     use_effect_with((), move |()| {
-        begin.emit(false);
+        begin.emit(match end_page::entry() {
+            Some(Entry::Recap) => Asking::None,
+            _ => Asking::Due,
+        });
         let listener = end_page::add_entry(on_back);
         || drop(listener)
     });
     use_effect_with(matches!(*phase, Phase::Recap(_)), |&is_recap| {
         if is_recap {
             dom::focus("completion-title");
+        }
+    });
+    let entry = match *phase {
+        Phase::Asking(_) => Some(Entry::Questions),
+        Phase::Recap(_) => Some(Entry::Recap),
+        Phase::Loading | Phase::LoadFailed => None,
+    };
+    use_effect_with(entry, |&entry| {
+        if entry.is_some() {
+            end_page::rewrite_entry(entry);
         }
     });
     let corrected: &[String] = match &*phase {
@@ -193,19 +207,28 @@ fn Ending(props: &Props) -> Html {
         .into()
 }
 
-/// Loads the closing questions. A learner who has already answered them all correctly is asked
-/// again only if `always_asks` is set.
+/// Which of the closing questions to ask.
+#[derive(Clone, Copy, PartialEq)]
+enum Asking {
+    /// The learner was past them when the page was reloaded.
+    None,
+    /// None if the learner has already answered them all correctly.
+    Due,
+    All,
+}
+
+/// Loads the closing questions.
 async fn load(
     slug: &str,
     main_part: Option<MainPart>,
-    always_asks: bool,
+    asking: Asking,
 ) -> Result<Phase, LoadFailed> {
     let outline = outline::load().await?;
-    let Some(lesson) = outline.lesson(slug) else {
+    let Some(lesson) = outline.lesson(slug).filter(|_| asking != Asking::None) else {
         return Ok(Phase::Recap(Vec::new()));
     };
     let mut due = quiz::question_ids(lesson, main_part);
-    if !always_asks {
+    if asking == Asking::Due {
         let earlier = copy::current()
             .map_or_else(|| roadmap().main_part(&lesson.slug), |copy| copy.main_part)
             .filter(|_| main_part.is_none())
@@ -275,52 +298,41 @@ fn recap(props: &Props) -> El {
 /// The main link to the next lesson, and an optional second link.
 type Next = (El, Option<El>);
 
-/// The learner's next link. On a path, it leads to the lessons still unfinished, and then to one
-/// suggestion beyond the path.
+/// The learner's next link, which the home page then offers too.
 fn next_for_learner(props: &Props) -> Next {
-    let lesson = &props.lesson.0;
     let journey = journey::of(&props.progress, &props.chosen_path);
-    let Some(path) = journey.path_through(lesson) else {
-        return next_in_order(props);
+    let onward = journey.after(&props.lesson.0, outline::of_course());
+    let Some(next) = onward.lesson else {
+        return (home_link(&journey, props), None);
     };
-    if let Some(next) = journey.next_path(&outline()) {
-        let about = el("p")
+    let about = next_path::path_of(&journey, next).map(|path| {
+        el("p")
             .class("muted")
-            .text(format!("Up next: {}", next.0.summary));
-        return (
-            next_path::link(&journey, &props.chosen_path, next),
-            Some(about),
-        );
-    }
-    let next = journey
-        .unfinished_after(path, lesson)
-        .or_else(|| journey.next(&outline()));
-    match next.filter(|next| next.slug != lesson.slug) {
-        Some(next) => (lesson_link("Next", LessonEntry(next)), None),
-        None => next_in_order(props),
-    }
+            .text(format!("Up next: {}", path.summary))
+    });
+    (
+        next_path::to_lesson(&journey, &props.chosen_path, next),
+        about.or_else(|| onward.alternative.map(alternative_link)),
+    )
 }
 
 /// The lesson that follows on the path or in the course, whether or not it is finished.
 fn next_in_order(props: &Props) -> Next {
-    let lesson = &props.lesson;
     let journey = journey::of(&props.progress, &props.chosen_path);
-    let (next, other, home) = match journey.path_through(&lesson.0) {
-        Some(_) => (
-            journey.following(&lesson.0).map(LessonEntry),
-            None,
-            "Back to the paths",
-        ),
-        None => {
-            let (next, other) = lesson.entry().map(next_in_course).unwrap_or_default();
-            (next, other, "All lessons")
-        }
-    };
-    let next = match next {
+    let onward = journey.in_order(&props.lesson.0, outline::of_course());
+    let next = match onward.lesson {
         Some(next) => lesson_link("Next", next),
-        None => el("a").set("href", Address::Course.to_string()).text(home),
+        None => home_link(&journey, props),
     };
-    (next, other)
+    (next, onward.alternative.map(alternative_link))
+}
+
+fn home_link(journey: &Journey, props: &Props) -> El {
+    let text = match journey.path_through(&props.lesson.0) {
+        Some(_) => "Back to the paths",
+        None => "All lessons",
+    };
+    el("a").set("href", Address::Course.to_string()).text(text)
 }
 
 /// The links to the next lesson, and the button that opens the optional steps.
@@ -340,26 +352,15 @@ fn next_links(props: &Props, (next, other): Next) -> El {
         .child_some(other)
 }
 
-/// The next lesson, and a second link if the course forks here. When an optional lesson follows, it
-/// comes first only if this lesson is optional too. Otherwise the next core lesson comes first.
-fn next_in_course(lesson: LessonEntry) -> (Option<LessonEntry>, Option<El>) {
-    let is_optional = |lesson: &LessonEntry| outline().is_optional(&lesson.0.slug);
-    let mut later =
-        std::iter::successors(lesson.following(), |later_lesson| later_lesson.following());
-    let core = later.find(|later_lesson| !is_optional(later_lesson));
-    match lesson.following().filter(is_optional) {
-        Some(optional) if is_optional(&lesson) => (
-            Some(optional),
-            core.map(|core| lesson_link("Skip to", core)),
-        ),
-        optional => (
-            core,
-            optional.map(|later_lesson| lesson_link("Optional", later_lesson)),
-        ),
+fn alternative_link(lesson: &Lesson) -> El {
+    if outline::of_course().is_optional(&lesson.slug) {
+        lesson_link("Optional", lesson)
+    } else {
+        lesson_link("Skip to", lesson)
     }
 }
 
-fn lesson_link(prefix: &str, LessonEntry(lesson): LessonEntry) -> El {
+fn lesson_link(prefix: &str, lesson: &Lesson) -> El {
     el("a")
         .set("href", Address::lesson(&lesson.slug).to_string())
         .text(format!("{prefix}: {}", lesson.title))

@@ -40,6 +40,8 @@ pub enum Effect {
     RestoreAddress,
     /// Steps back from the end page's entry in the browser's history.
     LeaveEndPage,
+    /// Keeps that entry for the run, so that a reload no longer opens the end page.
+    ForgetEndPage,
     /// Follows a link to this fragment.
     Navigate(String),
     /// Asks the article around the page to close its frame.

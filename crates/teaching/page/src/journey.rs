@@ -2,13 +2,15 @@
 
 mod onward;
 
-use faultline_curriculum::outline::{GoalOutline, Outline};
+use faultline_curriculum::outline::GoalOutline;
 use faultline_curriculum::roadmap::{Path, Roadmap, WHOLE_COURSE};
 use faultline_curriculum::{Course, Lesson, Step};
 use faultline_sharing::Address;
 use faultline_storage::bookmarks;
 use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_systems::text::pluralise;
+
+pub use onward::Onward;
 
 /// The course, and what the device knows of the learner.
 pub struct Journey<'a> {
@@ -129,33 +131,6 @@ impl Journey<'_> {
         lessons.skip_while(|other| other.slug != lesson.slug).nth(1)
     }
 
-    /// The lesson of a path to take next: one that was begun, or else the first that was not.
-    pub fn next_on(&self, path: &Path) -> Option<&'static Lesson> {
-        let interrupted = self
-            .interrupted()
-            .filter(|lesson| path.lessons.contains(&lesson.slug));
-        let unfinished = self
-            .lessons(Some(path))
-            .into_iter()
-            .filter(|lesson| !self.is_finished(lesson));
-        interrupted.or_else(|| unfinished.min_by_key(|lesson| !self.is_begun(lesson)))
-    }
-
-    /// Where *Continue* leads; none once every lesson is finished.
-    pub fn next(&self, outline: &Outline) -> Option<&'static Lesson> {
-        let steps_done = |lesson: &Lesson| {
-            if self.is_finished(lesson) {
-                lesson.steps.len()
-            } else {
-                self.steps_done(lesson).0
-            }
-        };
-        self.interrupted()
-            .or_else(|| self.next_on(self.path()?))
-            .or_else(|| self.next_path(outline).map(|(_, lesson)| lesson))
-            .or_else(|| outline.next(self.course, &steps_done))
-    }
-
     /// The address at which to resume a lesson.
     pub fn resume(&self, lesson: &Lesson) -> String {
         let progress = self.progress.of(&lesson.slug);
@@ -229,11 +204,14 @@ impl Journey<'_> {
         }
     }
 
+    /// The lesson in which the learner was last.
+    fn latest(&self) -> Option<&'static Lesson> {
+        bookmarks::read(&self.bookmarks).find_map(|(slug, _)| self.course.lesson(slug))
+    }
+
     /// The latest lesson, if the learner left it in the middle.
     fn interrupted(&self) -> Option<&'static Lesson> {
-        let latest =
-            bookmarks::read(&self.bookmarks).find_map(|(slug, _)| self.course.lesson(slug));
-        latest.filter(|lesson| self.unfinished_bookmark(lesson).is_some())
+        (self.latest()).filter(|lesson| self.unfinished_bookmark(lesson).is_some())
     }
 
     fn bookmark(&self, lesson: &Lesson) -> Option<usize> {

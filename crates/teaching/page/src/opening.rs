@@ -89,6 +89,8 @@ pub struct Opening {
     pub saved_vote: Option<String>,
     /// Votes have been taken in this tab, or it has a live room.
     pub has_lecture: bool,
+    /// The browser has reloaded the end page, or come back to it through its history.
+    pub was_on_end_page: bool,
     /// An activity that takes the page over permanently: a test, or the studio.
     pub guest: Option<Box<dyn Activity>>,
 }

@@ -158,6 +158,9 @@ impl LessonState {
         } else if opening.has_room_for_column {
             page.open_playground_settings();
         }
+        if opening.was_on_end_page {
+            page.reopen_end_page();
+        }
         if has_lecture {
             page.await_voting();
         } else if is_presenting {

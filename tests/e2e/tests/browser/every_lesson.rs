@@ -53,6 +53,8 @@ async fn to_the_end(name: &str, odd: bool) -> Result<()> {
             (the_ending_fits_a_phone(page).await).context(address)?;
         }
         page.assert_accessible().await?;
+        page.client.refresh().await?;
+        page.wait_for("#completion-title").await?;
         // The browser's Back button stays in the lesson.
         page.client.back().await?;
         page.wait_for("#main:not(:has(#end-page)) #go:focus")

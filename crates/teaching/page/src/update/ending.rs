@@ -19,8 +19,20 @@ impl LessonState {
             self.playback.pause();
             // Write the address now, so that the browser's Back button returns to this state.
             self.write_address();
+            // The home page leads on from the latest bookmark, which a link or an edited copy has
+            // not yet set.
+            if self.content.is_course_lesson() {
+                self.emit(Effect::SaveBookmark(self.session().step_id().to_owned()));
+            }
             self.emit(Effect::Reveal(Region::Top));
             self.emit(Effect::Focus(Control::Page));
+        }
+    }
+
+    /// Shows the end page again after a reload, if the step is still one that leads to it.
+    pub(super) fn reopen_end_page(&mut self) {
+        if self.content.ends_at(self.session().step_index()) && !self.is_presenting() {
+            self.panels.set_modal(Some(Modal::Recap));
         }
     }
 
@@ -38,6 +50,7 @@ impl LessonState {
             }
             _ => {
                 self.panels.set_modal(None);
+                self.emit(Effect::ForgetEndPage);
                 self.emit(Effect::Reveal(Region::Top));
                 false
             }

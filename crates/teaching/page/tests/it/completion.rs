@@ -2,9 +2,12 @@
 
 use std::sync::LazyLock;
 
+use faultline_course::Lesson;
 use faultline_course::author::{Files, Selection};
 use faultline_course::outline::Outline;
 use faultline_page::completion::Completion;
+use faultline_page::journey::Journey;
+use faultline_storage::bookmarks;
 use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_storage::results::Results;
 
@@ -202,4 +205,68 @@ fn a_learner_is_on_a_teaching_plan_only_by_choice() {
     assert!(journey(&progress, "").path().is_none());
     let next = journey(&progress, "workshop").following(COURSE.lesson("05-sharding").unwrap());
     assert_eq!(next.unwrap().slug, "30-once-or-twice");
+}
+
+/// A learner who has just finished a lesson.
+fn just_after<'a>(slug: &str, progress: &'a Progress, choice: &str) -> Journey<'a> {
+    let first = &COURSE.lesson(slug).unwrap().steps[0].id;
+    Journey {
+        bookmarks: bookmarks::with_visit("", slug, first),
+        ..journey(progress, choice)
+    }
+}
+
+#[test]
+fn a_finished_lesson_leads_on_to_the_next_unfinished_one() {
+    for (choice, finished, next, alternative) in [
+        ("", &["09-bully"][..], "10-breaker", None),
+        ("", &["10-breaker", "09-bully"], "01-nodes", None),
+        ("", &["06-quorums", "05-sharding"], "08-gossip", None),
+        ("write-the-code", &["01-nodes"], "28-ball", None),
+        ("all", &["05-sharding"], "11-stampede", Some("13-hash")),
+        ("key-ideas", &["16-election"], "17-agreement", None),
+    ] {
+        let (progress, slug) = (having_finished(finished), finished[finished.len() - 1]);
+        let journey = just_after(slug, &progress, choice);
+        let onward = journey.after(COURSE.lesson(slug).unwrap(), &OUTLINE);
+        let slugs = [onward.lesson, onward.alternative].map(|next| next.map(|next| &*next.slug));
+        assert_eq!(slugs, [Some(next), alternative], "{choice} {finished:?}");
+    }
+}
+
+#[test]
+fn the_home_page_and_the_end_of_every_lesson_agree_on_every_path() {
+    let slug_of = |lesson: Option<&'static Lesson>| lesson.map(|lesson| &lesson.slug);
+    let paths = ROADMAP.paths.iter().chain(&ROADMAP.plans);
+    let choices: Vec<_> = paths.map(|path| &*path.id).chain(["", "all"]).collect();
+    let all: Vec<_> = COURSE.syllabus().map(|lesson| &lesson.slug).collect();
+    for (index, lesson) in COURSE.syllabus().enumerate() {
+        for finished in [&all[index..=index], &all[..=index], &all[index..]] {
+            let progress = having_finished(finished);
+            for choice in &choices {
+                let journey = just_after(&lesson.slug, &progress, choice);
+                let next = journey.after(lesson, &OUTLINE).lesson;
+                let case = format!("{} on {choice:?}", lesson.slug);
+                assert_eq!(slug_of(next), slug_of(journey.next(&OUTLINE)), "{case}");
+                let is_left = next.is_some_and(|next| !journey.is_finished(next));
+                assert_eq!(is_left, finished.len() < all.len(), "{case}");
+                let path = journey.path_through(lesson);
+                if let Some(on_path) = path.and_then(|path| journey.next_on(path)) {
+                    assert_eq!(slug_of(next), Some(&on_path.slug), "{case}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn the_end_page_of_a_link_is_the_latest_place_too() {
+    let link = Tab::open("#/09-bully?step=same-silence")
+        .press("Enter")
+        .address
+        .clone();
+    let mut tab = Tab::open(&link);
+    assert_eq!(*tab.device.bookmarks.borrow(), "");
+    tab.press("Enter");
+    assert_eq!(*tab.device.bookmarks.borrow(), "09-bully same-silence\n");
 }

@@ -52,9 +52,9 @@ fn continue_leaves_a_lesson_after_its_main_part_unless_the_learner_went_deeper()
     let closing = "#/09-bully?step=same-silence";
     assert_eq!(continues_at(Tab::open(closing).press("Enter")), closing);
     let mut tab = Tab::open("#/09-bully?step=two-leaders");
-    assert_eq!(continues_at(tab.go_on()), "#/01-nodes");
+    assert_eq!(continues_at(tab.go_on()), "#/10-breaker");
     assert_eq!(continues_at(tab.go_on()), "#/09-bully?step=back");
-    assert_eq!(continues_at(tab.go_on().go_on()), "#/01-nodes");
+    assert_eq!(continues_at(tab.go_on().go_on()), "#/10-breaker");
 }
 
 #[test]

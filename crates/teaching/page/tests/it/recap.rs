@@ -1,12 +1,15 @@
 //! The page at the end of a lesson, its takeaways, and a recap that gives no optional step away.
 
+use std::rc::Rc;
+
 use faultline_curriculum::{Block, Inline, plain};
 use faultline_page::keys::Press;
+use faultline_page::opening::Opening;
 use faultline_page::recap::{adds_to, points, takeaways, terms};
 use faultline_page::state::Modal;
-use faultline_page::{Control, Message};
+use faultline_page::{Control, Effect, Message};
 
-use crate::support::{COURSE, ROADMAP, Tab, assert_says};
+use crate::support::{COURSE, ROADMAP, Tab, assert_says, opening};
 
 #[test]
 fn the_main_parts_recap_omits_exactly_the_text_after_each_marker() {
@@ -130,4 +133,33 @@ fn the_end_page_leads_back_to_the_last_step() {
     }
     tab.press("Enter").send(Message::Press(Press::Again));
     assert!(!tab.state.shows_end_page() && tab.step() == 1);
+}
+
+fn reloaded_on_end_page(tab: &Tab) -> Tab {
+    let opening = Opening {
+        was_on_end_page: true,
+        ..opening(&tab.address, &tab.device)
+    };
+    Tab::start(opening, Rc::clone(&tab.device), false)
+}
+
+#[test]
+fn a_reload_stays_on_the_end_page_which_still_leads_back() {
+    let last = &COURSE.lesson("09-bully").unwrap().steps.last().unwrap().id;
+    for step in ["same-silence", last] {
+        let mut tab = Tab::open(&format!("#/09-bully?step={step}"));
+        let mut reloaded = reloaded_on_end_page(tab.press("Enter").rest());
+        assert!(reloaded.rest().state.shows_end_page(), "{step}");
+        // The history's entry is recognised by its address.
+        assert_eq!(reloaded.address, tab.address);
+        reloaded.send(Message::Press(Press::Backward));
+        assert!(!reloaded.state.shows_end_page());
+        assert_eq!(reloaded.session().step_id(), step);
+        assert!(reloaded.effects.contains(&Effect::LeaveEndPage));
+
+        tab.send(Message::Press(Press::Play));
+        assert!(tab.effects.contains(&Effect::ForgetEndPage));
+    }
+    let earlier = reloaded_on_end_page(&Tab::open("#/09-bully"));
+    assert!(!earlier.state.shows_end_page());
 }

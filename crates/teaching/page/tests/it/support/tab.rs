@@ -121,6 +121,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
         saved_vote: device.vote.borrow().clone(),
         has_lecture: device.lecture.borrow().is_some()
             || faultline_page::vote::has_kept_votes(device),
+        was_on_end_page: false,
         guest: None,
     }
 }

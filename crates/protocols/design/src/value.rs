@@ -44,7 +44,8 @@ pub fn time_text(span: Span) -> String {
 fn zero_word(spec: &ParamSpec) -> Option<&'static str> {
     match spec.name {
         "max_calls" => Some("no limit"),
-        "hedge_after" => Some("never"),
+        "hedge_after" | "anti_entropy" | "first_update" => Some("never"),
+        "hot_rounds" => Some("for ever"),
         "flush_every" => Some("write"),
         _ => None,
     }

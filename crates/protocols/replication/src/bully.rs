@@ -48,14 +48,15 @@ const FIVE_NODES: &[(&str, &str)] = &[("nodes", "5"), ("latency", "250ms")];
 
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
+        // The opening has no faults of its own, which would interfere with the reader's.
+        Scenario {
+            params: FIVE_NODES,
+            ..Scenario::titled("A healthy cluster")
+        },
         Scenario {
             params: FIVE_NODES,
             commands: &[(4_000, "crash 5"), (14_000, "restart 5")],
             ..Scenario::titled("The leader crashes and returns")
-        },
-        Scenario {
-            params: FIVE_NODES,
-            ..Scenario::titled("A healthy cluster")
         },
         Scenario {
             params: FIVE_NODES,
@@ -196,6 +197,7 @@ impl System for Bully {
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Label) {
         self.election.record(world, node, line);
+        self.takeovers.on_line(world, node, line);
         self.narrator.on_line(world, node, line);
     }
 

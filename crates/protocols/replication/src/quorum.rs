@@ -15,6 +15,7 @@ mod roaming;
 mod settings;
 mod summary;
 mod trials;
+mod undecided;
 mod workload;
 
 use std::fmt::Write;
@@ -42,6 +43,7 @@ use request::{Kind, Origin, Request};
 use settings::{Scenario, Settings};
 #[doc(hidden)]
 pub use summary::Summary;
+use undecided::Undecided;
 
 /// This system's entry in the registry of systems.
 pub static INFO: SystemInfo = SystemInfo {
@@ -107,6 +109,7 @@ pub struct Quorum {
     stale_reads: u64,
     /// How many reads have had each [`Outcome`].
     reads: [Curve; 3],
+    undecided: Undecided,
     availability: Availability,
     journal: Journal,
     /// The highest version that a read has returned, over time.
@@ -233,6 +236,7 @@ impl Quorum {
         let Node::Client(client) = world.node(id) else {
             return;
         };
+        self.undecided.observe(world.now(), id, client);
         let Some(request) = &client.decided else {
             return;
         };
@@ -244,6 +248,7 @@ impl Quorum {
             return;
         }
         *observed = Some(Rc::clone(request));
+        self.undecided.remove(id, request);
         let (last, topic) = match request.kind {
             Kind::Read => (&mut self.last_read, "read"),
             Kind::Write(_) => (&mut self.last_write, "write"),
@@ -403,6 +408,7 @@ impl System for Quorum {
             acknowledged: Latest::default(),
             stale_reads: 0,
             reads: Default::default(),
+            undecided: Undecided::default(),
             availability: Availability::default(),
             journal: Journal::default(),
             highest_read: Latest::default(),

@@ -9,6 +9,7 @@ mod headline;
 mod quorums;
 mod rate_limiting;
 mod requests;
+mod shares;
 
 use std::borrow::Cow;
 

@@ -55,7 +55,7 @@ fn who_leads(run: &Scene<Bully>) -> Panel {
 }
 
 /// The headline: the time spent with several leaders or with none, whichever is longer. Where there
-/// is room, the cost of the latest takeover follows.
+/// is room, the cost of the latest takeover follows, or else that of all elections.
 fn headline(run: &Scene<Bully>) -> Block {
     let summary = Summary::of_scene(run);
     if summary.is_split() {
@@ -72,11 +72,16 @@ fn headline(run: &Scene<Bully>) -> Block {
         figure(seconds(summary.leaderless)).tone(Tone::Bad)
     };
     let brief = leaderless.clone().and("without\na leader");
-    let Some(takeover) = summary.takeover.filter(|takeover| !takeover.is_return) else {
-        return brief;
+    let messages = |count| counted(count, "message", "messages");
+    let cost = match summary.takeover {
+        Some(takeover) if takeover.is_return => return brief,
+        Some(takeover) => format!(
+            "\n{} to elect node {}",
+            messages(takeover.messages),
+            takeover.leader
+        ),
+        None => format!("\n{} in elections", messages(summary.election_messages)),
     };
-    let messages = counted(takeover.messages, "message", "messages");
-    let cost = format!("\n{messages} to elect node {}", takeover.leader);
     either([leaderless.and("without a leader;").and(cost), brief])
 }
 

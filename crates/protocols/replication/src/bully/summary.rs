@@ -1,11 +1,10 @@
-//! A summary of a run, from which the headline and the sentence that reports an experiment's result
-//! are built.
+//! A run's elections, which the headline and an experiment's figures report.
 
-use faultline_runtime::{Lab, Scene};
-use faultline_sim::{Span, Time, World};
+use faultline_runtime::{Lab, Latest, Scene};
+use faultline_sim::{NodeId, Span, Time, World};
 
 use super::process::{Node, id};
-use super::{Bully, leaders};
+use super::{Bully, leaders, log};
 
 /// The election of a leader after a period without one. Internal: it may change in any release.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -21,10 +20,21 @@ pub struct Takeover {
     pub messages: u64,
 }
 
-/// Keeps the latest takeover.
+impl Takeover {
+    /// The takeover that ended the time without a leader in which `time` lies.
+    pub fn following(lab: &Lab, time: Time) -> Option<Self> {
+        let mut all = lab.scene::<Bully>().system.takeovers.all.iter();
+        let (at, takeover) = all.find(|(at, _)| *at > time)?;
+        (at.since(time) <= takeover.gap).then_some(*takeover)
+    }
+}
+
+/// Records how nodes come to lead.
 #[derive(Clone, Default)]
 pub(super) struct Takeovers {
-    latest: Option<Takeover>,
+    all: Latest<Takeover>,
+    last_election: Option<Time>,
+    false_alarms: u64,
     last_leader: Option<u32>,
     leaderless_since: Option<Time>,
     /// The number of election messages that had been sent when the cluster last lost its leader.
@@ -34,6 +44,14 @@ pub(super) struct Takeovers {
 }
 
 impl Takeovers {
+    pub fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &str) {
+        match line {
+            log::STARTS => self.last_election = Some(world.now()),
+            log::LEADS => self.false_alarms += u64::from(world.running().any(|other| other > node)),
+            _ => {}
+        }
+    }
+
     /// `total_sent` counts the messages of all elections so far.
     pub fn observe(&mut self, world: &World<Node>, total_sent: u64) {
         let now = world.now();
@@ -46,16 +64,17 @@ impl Takeovers {
             return;
         };
         if let Some(since) = self.leaderless_since.take().filter(|since| *since < now) {
-            self.latest = Some(Takeover {
+            let takeover = Takeover {
                 leader,
                 is_return: self.last_leader == Some(leader),
                 gap: now.since(since),
                 messages: 0,
-            });
+            };
+            self.all.record(now, takeover);
             self.is_counting = true;
         }
         self.last_leader = Some(leader);
-        if let Some(latest) = self.latest.as_mut().filter(|_| self.is_counting) {
+        if let Some(latest) = self.all.latest_mut().next().filter(|_| self.is_counting) {
             latest.messages = total_sent - self.earlier_sent;
             self.is_counting = !is_settled(world);
         }
@@ -83,6 +102,12 @@ pub struct Summary {
     pub takeover: Option<Takeover>,
     /// The messages of all elections, without pings.
     pub election_messages: u64,
+    /// When a node last began an election.
+    pub last_election: Option<Time>,
+    /// How often a node has declared itself the leader while a higher one was running.
+    pub false_alarms: u64,
+    /// Whether several nodes lead now, and the network separates each from all the others.
+    pub are_leaders_apart: bool,
 }
 
 impl Summary {
@@ -93,13 +118,17 @@ impl Summary {
 
     pub(super) fn of_scene(run: &Scene<Bully>) -> Self {
         let system = &run.system;
+        let is_apart = |from| leaders(run).all(|to| to == from || run.network().is_cut(from, to));
         Self {
             leader: leaders(run).last().map(id),
             most_leaders: system.leaders.max() as u32,
             leaderless: system.leaderless.total(run.now()),
             several: system.multiple_leaders.total(run.now()),
-            takeover: system.takeovers.latest,
+            takeover: system.takeovers.all.at(Time::MAX).copied(),
             election_messages: system.election.total_sent,
+            last_election: system.takeovers.last_election,
+            false_alarms: system.takeovers.false_alarms,
+            are_leaders_apart: leaders(run).count() > 1 && leaders(run).all(is_apart),
         }
     }
 

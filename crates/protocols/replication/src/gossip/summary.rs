@@ -1,7 +1,7 @@
-//! A summary of a run, from which the sentence that reports an experiment's result is built.
+//! What an experiment measures of a run, beyond its metrics.
 
 use faultline_runtime::{Lab, Scene};
-use faultline_sim::Span;
+use faultline_sim::Time;
 
 use super::picture::finish;
 use super::{Gossip, Progress};
@@ -12,18 +12,12 @@ use super::{Gossip, Progress};
 pub struct Summary {
     /// How far it has spread.
     pub progress: Progress,
-    /// The live nodes that have it.
-    pub informed: u32,
-    /// The nodes that have not crashed.
-    pub live: u32,
-    /// Whether the update reached exactly the current live nodes within `rounds`. False if a later
-    /// restart changed who has it.
+    /// Whether the update reached exactly the current live nodes. False if a later crash or restart
+    /// changed who has it.
     pub is_finished: bool,
-    /// The rounds from the update until every live node had it, or else until now.
-    pub rounds: u64,
-    /// The same interval as a duration.
-    pub elapsed: Span,
-    /// The messages that all nodes sent in that time.
+    /// When every live node first had it.
+    pub reached_all_at: Option<Time>,
+    /// The messages that all nodes sent from the update until then, or else until now.
     pub messages: u64,
     /// The rounds that the update took after the round in which it reached 90% of the nodes.
     pub tail_rounds: u64,
@@ -38,11 +32,10 @@ impl Summary {
         let rounds = system.spread_rounds(run);
         Self {
             progress: system.progress(run, census),
-            informed: census.informed,
-            live: census.live,
             is_finished: finish(run).is_some(),
-            rounds,
-            elapsed: system.spread.span(run.now()).unwrap_or_default(),
+            reached_all_at: (system.last_update.zip(system.spread.span(run.now())))
+                .filter(|_| !system.spread.goes_on())
+                .map(|(update, spread)| update.at + spread),
             messages: system.spread_messages(run),
             tail_rounds: rounds
                 .saturating_sub(round_reaching_90_percent(run, census.live).unwrap_or(rounds)),

@@ -1,8 +1,8 @@
 //! Records when the clients could reach enough replicas for a quorum, and computes the share of
 //! requests that succeeded.
 
-use faultline_runtime::States;
-use faultline_sim::{NodeId, Time, World};
+use faultline_runtime::{States, Stopwatch};
+use faultline_sim::{NodeId, Status, Time, World};
 
 use super::process::{CLIENT, Node};
 use super::request::Request;
@@ -42,6 +42,10 @@ pub(super) struct Availability {
     expected: States<QuorumStatus>,
     /// The status judged from the network and from requests that have failed.
     observed: States<QuorumStatus>,
+    /// The fewest replicas that a running client has reached.
+    pub reachable_min: Option<u32>,
+    /// The time for which each replica has been down.
+    downtimes: Vec<Stopwatch>,
 }
 
 impl Availability {
@@ -55,6 +59,13 @@ impl Availability {
         ];
         let statuses = needs.map(|(client, needed)| QuorumStatus::of(world, client, needed));
         self.expected.record(world.now(), statuses);
+        let running = needs.iter().filter(|(client, _)| world.is_up(*client));
+        let counts = running.map(|(client, _)| reachable(world, *client).count() as u32);
+        self.reachable_min = counts.chain(self.reachable_min).min();
+        (self.downtimes).resize_with(settings.n as usize, Stopwatch::default);
+        for (downtime, id) in self.downtimes.iter_mut().zip(settings.nodes()) {
+            downtime.record(world.now(), world.status(id) == Some(Status::Down));
+        }
 
         // If the latest request began under the current status and failed although enough replicas
         // are reachable, the next may fail too, so record the quorum as unreliable.
@@ -72,17 +83,17 @@ impl Availability {
 
     /// Whether reads or writes have ever been unavailable.
     pub fn has_been_unavailable(&self, now: Time) -> bool {
-        self.was_expected(QuorumStatus::Unavailable, now)
-    }
-
-    /// Whether a quorum has ever depended on links that lose messages.
-    pub fn has_been_lossy(&self, now: Time) -> bool {
-        self.was_expected(QuorumStatus::Unreliable, now)
-    }
-
-    fn was_expected(&self, target: QuorumStatus, now: Time) -> bool {
         let [reads, writes] = [READS, WRITES].map(|row| self.expected.of(row, now));
-        reads.chain(writes).any(|(status, ..)| status == target)
+        (reads.chain(writes)).any(|(status, ..)| status == QuorumStatus::Unavailable)
+    }
+
+    /// The share of the time that a replica has been down, averaged over the replicas.
+    pub fn down_percent(&self, now: Time) -> f64 {
+        let totals = self.downtimes.iter().map(|downtime| downtime.total(now));
+        match totals.map(|total| total.as_nanos()).sum::<u64>() {
+            0 => 0.0,
+            down => 100.0 * down as f64 / (now.as_nanos() * self.downtimes.len() as u64) as f64,
+        }
     }
 
     /// The current status of reads and of writes.

@@ -5,15 +5,16 @@ use std::rc::Rc;
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
-use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::text::{counted, grouped, listed};
 use faultline_sim::{NodeId, Status};
 use faultline_view::picture::{Block, figure, text};
+use faultline_view::plural::noun_for;
 use faultline_view::{Column, Label, Panel, Table, Tone, View};
 
 use super::availability::QuorumStatus;
 use super::process::{CLIENT, Versioned};
 use super::request::{Kind, Request};
-use super::{Quorum, charts, mechanism};
+use super::{Quorum, Summary, charts, mechanism};
 
 /// How many of the latest operations are shown.
 const OPERATION_ROWS: usize = 8;
@@ -38,7 +39,7 @@ pub(super) fn view(run: &Scene<Quorum>) -> View {
 
 /// The headline: how many reads failed or were stale or, if only writes have been unavailable, how
 /// many writes failed. In the roaming scenario, stale and failed reads are always counted together,
-/// so that any two such runs can be compared.
+/// so that any two such runs can be compared, and requests that got no answer are added.
 fn headline(run: &Scene<Quorum>) -> Block {
     let out_of = |part: u64, all: u64| format!("{} of {}", grouped(part), grouped(all));
     let share = |part: u64, all: u64| {
@@ -50,19 +51,32 @@ fn headline(run: &Scene<Quorum>) -> Block {
     let stale = run.system.stale_reads;
     let non_monotonic = run.system.non_monotonic_reads;
     let reads = share(failed + stale + non_monotonic, ok + failed);
-    if run.config().is_roaming() && ok + failed > 0 {
-        if writes_failed == 0 {
-            return reads.and("reads were stale\nor failed");
-        }
-        if failed + stale + non_monotonic == 0 {
-            return share(writes_failed, writes_ok + writes_failed).and("writes\nfailed");
-        }
-        let writes = format!(
-            "\n{} writes failed",
-            out_of(writes_failed, writes_ok + writes_failed)
-        );
-        let reads = reads.and("reads were stale or failed");
-        return reads.and(writes).tone(Tone::Bad);
+    if run.config().is_roaming() {
+        let unanswered: u64 = Summary::of_scene(run).unanswered.iter().sum();
+        let writes = out_of(writes_failed, writes_ok + writes_failed);
+        let (main, has_writes_line) = match (failed + stale + non_monotonic, writes_failed) {
+            (0, 0) if unanswered > 0 => {
+                let count = figure(grouped(unanswered)).tone(Tone::Bad);
+                return count.and(format!(
+                    "{} got\nno answer",
+                    noun_for(unanswered, "request")
+                ));
+            }
+            (0, 0) if ok == 0 => return Block::default(),
+            (_, 0) if unanswered == 0 => return reads.and("reads were stale\nor failed"),
+            (0, _) => {
+                let writes = share(writes_failed, writes_ok + writes_failed);
+                (writes.and("writes failed"), false)
+            }
+            _ => (reads.and("reads were stale or failed"), writes_failed > 0),
+        };
+        let requests = counted(unanswered, "request", "requests");
+        let lines = [
+            has_writes_line.then(|| format!("\n{writes} writes failed")),
+            (unanswered > 0).then(|| format!("\n{requests} got no answer")),
+        ];
+        let lines = lines.into_iter().flatten();
+        return lines.fold(main, |headline, line| headline.and(line).tone(Tone::Bad));
     }
     let mut writes = run.system.availability.of_writes(run.now());
     let lacked_replicas = writes.any(|(status, ..)| status == QuorumStatus::Unavailable);

@@ -1,35 +1,38 @@
-//! A summary of a run, from which the sentence that reports an experiment's result is built.
+//! What the headline and an experiment measure of a run, beyond its metrics.
 
-use faultline_runtime::Lab;
+use faultline_runtime::{Lab, Scene};
 
 use super::Quorum;
-use super::availability::reachable;
-use super::process::CLIENT;
 
-/// The conditions that explain a run's metrics. Internal: it may change in any release.
+/// Internal: it may change in any release.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Summary {
-    /// The replicas that a read needs, including those for a write-back.
-    pub needed_to_read: u32,
-    /// The replicas that the writer can exchange messages with now.
-    pub reachable: u32,
-    /// Whether a client has ever reached too few replicas for its quorum.
-    pub had_outage: bool,
-    /// Whether a quorum has ever depended on links that lose messages.
-    pub had_loss: bool,
+    /// The reads and the writes that have neither succeeded nor failed, although a healthy network
+    /// would have answered them by now.
+    pub unanswered: [u64; 2],
+    /// The fewest replicas that a running client has been able to exchange messages with.
+    pub reachable_min: u32,
+    /// The share of the time that a replica has been down, averaged over the replicas.
+    pub down_percent: f64,
+    /// Whether a client is down or paused now.
+    pub is_client_stopped: bool,
 }
 
 impl Summary {
     /// The summary of a run of this system, at its cursor.
     pub fn of(lab: &Lab) -> Self {
-        let run = lab.scene::<Quorum>();
-        let availability = &run.system.availability;
+        Self::of_scene(lab.scene())
+    }
+
+    pub(super) fn of_scene(run: &Scene<Quorum>) -> Self {
+        let (system, settings, now) = (&run.system, run.config(), run.now());
+        let mut clients = run.ids().filter(|id| settings.is_client(*id));
         Self {
-            needed_to_read: run.config().needed_to_read(),
-            reachable: reachable(run, CLIENT).count() as u32,
-            had_outage: availability.has_been_unavailable(run.now()),
-            had_loss: availability.has_been_lossy(run.now()),
+            unanswered: system.undecided.overdue(now),
+            reachable_min: system.availability.reachable_min.unwrap_or(settings.n),
+            down_percent: system.availability.down_percent(now),
+            is_client_stopped: clients.any(|id| !run.is_up(id)),
         }
     }
 }

@@ -26,6 +26,9 @@ const BOXES_MAX: usize = 5;
 /// The colour of keys that the last change moved. Those that stayed are in the palette's grey.
 const MOVED_TONE: Tone = Tone::Bad;
 const STAYED_TONE: Tone = Tone::Series(6);
+/// The nodes' colours, with the palette's second blue last. Its grey is left out, because that
+/// means an earlier run, or keys that stayed.
+const NODE_COLOURS: [u8; 7] = [0, 1, 2, 3, 7, 5, 4];
 
 /// The state of the run at the cursor, gathered for drawing.
 struct ViewData<'a> {
@@ -78,14 +81,9 @@ pub fn view(run: &Scene<Sharding>) -> View {
     }
 }
 
-/// A node's colour. The palette's fifth colour is a second blue, so node E swaps colours with the
-/// rarely seen node H.
+/// A node's colour.
 pub fn tone(node: StoreId) -> Tone {
-    Tone::Series(match node.0 {
-        4 => 7,
-        7 => 4,
-        other => other,
-    })
+    Tone::Series(NODE_COLOURS[node.index() % NODE_COLOURS.len()])
 }
 
 impl ViewData<'_> {

@@ -2,52 +2,49 @@
 //! strategies would have moved. Internal: it may change in any release.
 
 use faultline_runtime::Scene;
-use faultline_sim::Span;
+use faultline_sim::{NodeId, Time};
 
 use super::hasher::Hasher;
 use super::hashing::Strategy;
-use super::moves::{Change, Sharding, holders};
+use super::moves::{Change, Sharding, stores};
 use super::placement::{EQUAL_WEIGHTS, Edit, KeySet, Placement, StoreId};
+use super::process::{CLIENT, Message, Node};
 use super::theory::Share;
 
-/// A run's figures at its cursor. With replicas, all counts but `lost` are of copies.
+/// A run's figures at its cursor, beyond its metrics.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Totals {
-    /// The placement strategy; none under a learner's router.
-    pub strategy: Option<Strategy>,
-    /// The setting for virtual nodes per node, which only a ring uses.
-    pub virtual_nodes: u32,
+    /// The nodes that share the keys.
+    pub members: usize,
     /// The points of all nodes on the ring.
     pub points: u64,
     /// The copies of each key.
     pub replication: usize,
-    /// How many keys the nodes should hold together.
-    pub stored: u64,
-    /// The keys on the fullest node.
-    pub fullest: u64,
-    /// `fullest` as a multiple of the average load.
-    pub fullest_over_mean: f64,
     /// Whether the nodes' fair shares differ from the average.
     pub is_weighted: bool,
-    /// Keys that no disk holds.
+    /// Keys that are neither on a disk nor in a message.
     pub lost: u64,
-    /// Keys that their owner lacks, or that another node still holds.
-    pub misplaced: u64,
-    /// The result of the last change; none until the list of nodes changes.
+    /// Keys that are only on nodes that have stopped, or that the client is cut off from.
+    pub unreachable: u64,
+    /// Copies that have yet to reach their node, leaving out those of lost keys.
+    pub awaited: u64,
+    /// Whether the client is down or paused.
+    pub is_client_stopped: bool,
+    /// Whether the last lookup by a command has found its key; none without an answer.
+    pub is_found: Option<bool>,
+    /// The last change; none until the list of nodes changes.
     pub last_move: Option<Move>,
 }
 
-/// The keys that have moved since the nodes last changed.
+/// The keys that a change gives to other nodes, whether or not they have arrived.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Move {
-    /// Their share of all keys.
+    /// When the nodes changed.
+    pub at: Time,
+    /// Their share of all keys or, with replicas, of all copies.
     pub percent: f64,
-    /// The share that will have moved once every transfer has arrived.
-    pub planned_percent: f64,
-    /// Which nodes they moved between.
+    /// Which nodes they move between.
     pub flow: Flow,
-    /// How long that took, or has taken so far.
-    pub duration: Span,
     /// The shares that the hash ring and modulo hashing would move, leaving out the strategy in
     /// use.
     pub alternatives: Vec<Alternative>,
@@ -56,11 +53,11 @@ pub struct Move {
 /// Whether a move involves only the node that changed.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Flow {
-    /// Only the named node gained keys.
+    /// Only the named node gains keys.
     AllTo(String),
-    /// Only the named node gave keys up.
+    /// Only the named node gives keys up.
     AllFrom(String),
-    /// Keys also moved between other nodes, or none moved.
+    /// Keys also move between other nodes, or none moves.
     Other,
 }
 
@@ -76,48 +73,47 @@ pub struct Alternative {
 impl Totals {
     /// Measures a run.
     pub fn of(run: &Scene<Sharding>) -> Self {
-        let keys = run.config();
         let system = &run.system;
         let nodes = run.system.nodes();
         let last_move = system.change.as_ref().map(|change| Move {
-            percent: super::moved(run).percent(),
-            planned_percent: gained_percent(&change.before, nodes),
-            flow: flow(change, &holders(run, nodes)),
-            duration: system.moving.span(run.now()).unwrap_or_default(),
+            at: change.at,
+            percent: gained_percent(&change.before, nodes),
+            flow: flow(change, nodes),
             alternatives: (change.alternatives)
                 .get_or_init(|| alternatives(run, change))
                 .clone(),
         });
+        let [mut stored, mut served] = [(); 2].map(|()| KeySet::with_capacity(nodes.key_count()));
+        let mut placed = 0;
+        for (node, disk) in stores(run) {
+            placed += disk.held.intersection_count(&nodes.owned[node.index()]);
+            stored.union_with(&disk.held);
+            if is_reachable(run, node.node()) {
+                served.union_with(&disk.held);
+            }
+        }
+        let unreachable = stored.difference_count(&served) as u64;
+        for flight in run.in_flight() {
+            if let Message::Transfer(transfer) = flight.message {
+                stored.insert(transfer.key.0);
+            }
+        }
+        let lost = stored.count_zeroes(..);
+        let asked = match run.node(CLIENT) {
+            Node::Client(client) => client.asked.as_ref(),
+            Node::Store(_) => None,
+        };
         Self {
-            strategy: keys.strategy,
-            virtual_nodes: keys.settings.virtual_nodes,
+            members: nodes.members.len(),
             points: nodes.placer.points().len() as u64,
             replication: nodes.replication,
-            stored: nodes.copy_count() as u64,
-            fullest: super::keys_max(run).into(),
-            fullest_over_mean: super::max_over_mean(run),
             is_weighted: nodes.weights != EQUAL_WEIGHTS,
-            lost: system.lost as u64,
-            misplaced: system.misplaced as u64,
+            lost: lost as u64,
+            unreachable,
+            awaited: (nodes.copy_count() - placed - lost * nodes.replication) as u64,
+            is_client_stopped: !run.is_up(CLIENT),
+            is_found: asked.and_then(|asked| asked.found),
             last_move,
-        }
-    }
-
-    /// "keys" or, with replicas, "copies".
-    pub fn noun(&self) -> &'static str {
-        if self.replication == 1 {
-            "keys"
-        } else {
-            "copies"
-        }
-    }
-
-    /// The name of the load that the fullest node is compared with.
-    pub fn baseline_name(&self) -> &'static str {
-        if self.is_weighted {
-            "the average"
-        } else {
-            "its fair share"
         }
     }
 }
@@ -133,9 +129,18 @@ pub fn replication_note(run: &Scene<Sharding>) -> Option<String> {
     }
 }
 
-fn flow(change: &Change, held: &[KeySet]) -> Flow {
-    let gains = |node: StoreId| !held[node.index()].is_subset(&change.held[node.index()]);
-    let loses = |node: StoreId| !change.held[node.index()].is_subset(&held[node.index()]);
+/// Whether a node is running, and can exchange messages with the client.
+fn is_reachable(run: &Scene<Sharding>, node: NodeId) -> bool {
+    let network = run.network();
+    let delivers =
+        |from, to| !network.is_cut(from, to) && network.link(from, to).loss_percent < 100.0;
+    run.is_up(node) && delivers(CLIENT, node) && delivers(node, CLIENT)
+}
+
+fn flow(change: &Change, nodes: &Placement) -> Flow {
+    let (old, new) = (&change.before.owned, &nodes.owned);
+    let gains = |node: StoreId| !new[node.index()].is_subset(&old[node.index()]);
+    let loses = |node: StoreId| !old[node.index()].is_subset(&new[node.index()]);
     let others = || StoreId::all().filter(|node| *node != change.node);
     if gains(change.node) && !others().any(gains) {
         Flow::AllTo(change.node.to_string())
@@ -210,10 +215,17 @@ mod tests {
 
     #[test]
     fn an_unfinished_move_is_compared_by_what_it_will_move() {
-        let finished = last_move("strategy=modulo");
-        let slow = last_move("strategy=modulo transfer_gap=100ms");
-        assert!(slow.percent < finished.percent);
-        assert_eq!(slow.planned_percent, finished.percent);
+        let slow = play::<Sharding>("keys=300 strategy=modulo transfer_gap=100ms", "", "5s", 1);
+        let slow = Totals::of(slow.scene());
+        assert!(slow.awaited > 0);
+        assert_eq!(slow.last_move, Some(last_move("strategy=modulo")));
+    }
+
+    #[test]
+    fn a_key_in_flight_is_not_lost() {
+        let lab = play::<Sharding>("transfer=unacknowledged", "", "1100ms", 1);
+        assert!(lab.scene::<Sharding>().system.lost > 0);
+        assert_eq!(Totals::of(lab.scene()).lost, 0);
     }
 
     #[test]

@@ -1,28 +1,30 @@
 //! The bully election: who takes over, how long that takes, and when several nodes lead.
 
-use faultline_design::value::{number_text, time_text};
-use faultline_sim::Span;
-use faultline_systems::bully::Summary;
-use faultline_systems::panels::seconds;
-use faultline_systems::text::{counted, grouped};
+use faultline_design::value::number_text;
+use faultline_sim::Time;
+use faultline_systems::bully::{Summary, Takeover};
 use faultline_systems::{Lab, Value};
 
-use super::{OldFinding as Finding, Topic};
-use crate::Question;
+use super::shares::{Share, added_verb};
+use super::{Finding, Rank, Runs, Topic};
 use crate::question::Changes;
-use crate::words::{Readings, instead_of};
+use crate::{Figures, Question};
 
+const CRASH: Changes = Changes::commands(&[(4_000, "crash leader")]);
 const SECOND_CRASH: Changes = Changes::commands(&[(8_000, "crash 4")]);
 const SHORT_TIMEOUT: Changes = Changes::params(&[("timeout", "300ms")]);
 const LONG_TIMEOUT: Changes = Changes::params(&[("timeout", "3s")]);
-const THREE_NODES: Changes = Changes::params(&[("nodes", "3")]);
+const THREE_NODES: Changes = Changes {
+    params: &[("nodes", "3")],
+    ..CRASH
+};
 const NINE_NODES: Changes = Changes::params(&[("nodes", "9")]);
 const PARTITION: Changes = Changes::commands(&[(1_000, "partition 1,2|3,4,5")]);
 
 const QUESTIONS: &[Question] = &[
     Question {
-        condition: "the next leader crashes too",
-        baseline: Changes::NONE,
+        condition: "two leaders crash in a row",
+        baseline: CRASH,
         change: SECOND_CRASH,
     },
     Question {
@@ -32,7 +34,7 @@ const QUESTIONS: &[Question] = &[
     },
     Question {
         condition: "the timeout is three times as long",
-        baseline: Changes::NONE,
+        baseline: CRASH,
         change: LONG_TIMEOUT,
     },
     Question {
@@ -62,137 +64,169 @@ impl Topic for Bully {
             "poll_every" => format!("a ping every {number}"),
             "latency" => format!("a latency of {number}"),
             "coordinator_wait" => format!("a wait of {number} for the winner"),
+            "polls_ask" if value == Value::Choice("life") => {
+                "pings that check only for life".into()
+            }
+            "polls_ask" => "pings that check leadership".into(),
+            "trouble" => match value {
+                Value::Choice("slow-link") => "slow links to the highest node".into(),
+                Value::Choice("lost-answers") => "a link that loses replies to node 1".into(),
+                _ => "no network fault".into(),
+            },
             _ => return None,
         })
     }
 
-    fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
-        let now = Summary::of(after);
-        let previous = before.map(Summary::of);
-        if now.is_split() {
-            return Finding {
-                effect: split(&now, previous, Readings::of(after).count("leaders")),
-                detail: why_split(after),
-            };
-        }
-        let differs =
-            |name| before.is_some_and(|lab| lab.values().get(name) != after.values().get(name));
-        let detail = if differs("poll_every") {
-            let sent = |lab: &Lab| Readings::of(lab).count("messages_sent");
-            let contrast = instead_of(&grouped(sent(after)), before.map(|lab| grouped(sent(lab))));
-            format!(
-                "Including pings, the nodes send {}{contrast}.",
-                messages(sent(after))
-            )
-        } else if let Some(previous) = previous.filter(Summary::is_split) {
-            let current = duration(now.several);
-            let earlier = duration(previous.several);
-            let contrast = instead_of(&current, Some(earlier));
-            format!("The time with several leaders is {current}{contrast}.")
-        } else {
-            cost(&now, previous)
+    fn measure(&self, lab: &Lab, since: Time, figures: &mut Figures) {
+        let summary = Summary::of(lab);
+        let has_later_election = summary.last_election.is_some_and(|at| at >= since);
+        figures.add("election_follows", has_later_election, "");
+        figures.add("election_messages", summary.election_messages, "");
+        figures.add("false_alarms", summary.false_alarms, "");
+        figures.add("leaders_apart", summary.are_leaders_apart, "");
+        let takeover = match since {
+            Time::ZERO => summary.takeover,
+            _ => Takeover::following(lab, since),
         };
-        Finding {
-            effect: describe_succession(&now, previous),
-            detail,
+        if let Some(takeover) = takeover {
+            figures.add("successor", takeover.leader, "");
+            figures.add("successor_returned", takeover.is_return, "");
+            figures.add("takeover_ms", takeover.gap, "ms");
+            figures.add("takeover_messages", takeover.messages, "");
         }
     }
-}
 
-/// A time as the headline shows it.
-fn duration(span: Span) -> String {
-    if span == Span::ZERO {
-        "0 s".to_owned()
-    } else {
-        seconds(span)
-    }
-}
-
-fn messages(count: u64) -> String {
-    counted(count, "message", "messages")
-}
-
-fn split(now: &Summary, previous: Option<Summary>, final_leaders: u64) -> String {
-    let total = duration(now.several);
-    let contrast = instead_of(&total, previous.map(|previous| duration(previous.several)));
-    match now.most_leaders {
-        ..=2 => format!("2 nodes lead at once, for a total of {total}{contrast}"),
-        max_leaders if (2..max_leaders.into()).contains(&final_leaders) => format!(
-            "several nodes lead for a total of {total}{contrast}, and {final_leaders} still do at \
-             the end"
-        ),
-        max_leaders => {
-            format!("up to {max_leaders} nodes lead at once, for a total of {total}{contrast}")
+    fn findings(&self, runs: &Runs) -> Vec<Finding> {
+        let now = runs.now;
+        let mut findings = harms(runs);
+        let is_split = is_split(now);
+        if added_verb(runs).is_some() && !now.has("election_follows") {
+            findings.push(
+                Rank::Effect
+                    .says("no election follows{leaders|1:, and node {leader} stays leader|}"),
+            );
+            return findings;
         }
+        if is_split && now.has("leaders_apart") {
+            findings.push(Rank::Detail.says("each side of the partition has its own"));
+        } else if is_split && now.has("false_alarms") {
+            findings.push(Rank::Detail.says(
+                "{false_alarms|1: once|2: twice|on # occasions}, a node takes over because a live, \
+                 higher one does not answer in time",
+            ));
+        }
+        if now.has("successor") {
+            findings.extend(succession(runs));
+        } else if findings.is_empty() {
+            findings.push(Rank::Effect.says(match now.has("leaderless_ms") {
+                true => {
+                    "the cluster spends {leaderless_ms} without a leader{instead of leaderless_ms}"
+                }
+                false if now.has("two_leaders_ms") => "node {leader} leads in the end",
+                false => "node {leader} leads throughout",
+            }));
+        }
+        if !is_split && runs.differs("two_leaders_ms") {
+            findings.push(Rank::Detail.says(match now.has("two_leaders_ms") {
+                true => "leaders overlap for {two_leaders_ms}{instead of two_leaders_ms}",
+                false => "leaders never overlap, where they did for {before two_leaders_ms} before",
+            }));
+        }
+        if runs.differs("param.poll_every") {
+            findings.push(Rank::Effect.says(
+                "including pings, the nodes send {messages_sent} messages{instead of messages_sent}",
+            ));
+        } else if !now.has("successor") && !is_split && now.has("leaders") {
+            findings.push(Rank::Detail.says(
+                "elections take {election_messages|1: # message|# messages} in all\
+                 {instead of election_messages}",
+            ));
+        }
+        findings
+    }
+
+    fn why_idle(&self, param: &str, figures: &Figures) -> Option<&'static str> {
+        let is_stable = !figures.has("leaderless_ms") && !figures.has("false_alarms");
+        let is_about_failure = matches!(param, "timeout" | "coordinator_wait" | "polls_ask");
+        (is_about_failure && is_stable).then_some("the leader never has to be replaced")
     }
 }
 
-fn why_split(lab: &Lab) -> String {
-    // A message takes up to 1.5 times the mean latency, so a round trip takes up to 3 times.
-    let round_trip = lab.values().span("latency") * 3;
-    if lab.values().span("timeout") < round_trip {
-        let round_trip = time_text(round_trip);
-        format!("A round trip can take {round_trip}, so live nodes are taken for dead.")
-    } else if lab.kernel().network().is_partitioned() {
-        "Each side of the partition elects its own highest node.".to_owned()
-    } else {
-        "A node that hears from no higher one takes over, even if one is alive.".to_owned()
-    }
+/// Whether several leaders are the story of a run, and not just an overlap as one hands over.
+fn is_split(now: &Figures) -> bool {
+    let longest_handover = now.number("leaderless_ms").min(now.number("param.timeout"));
+    now.number("leaders") > 1.0 || now.number("two_leaders_ms") > longest_handover
 }
 
-fn describe_succession(now: &Summary, previous: Option<Summary>) -> String {
-    let total = duration(now.leaderless);
-    let earlier = previous.map(|previous| previous.leaderless);
-    let earlier = earlier.filter(|span| *span > Span::ZERO);
-    let contrast = instead_of(&total, earlier.map(duration));
-    match (now.leader, now.takeover) {
-        (None, _) => format!("no node leads at the end, after {total} without a leader{contrast}"),
-        (Some(_), None) => "the cluster is never without a leader".to_owned(),
-        (Some(_), Some(takeover)) => {
-            let leader = takeover.leader;
-            let gap = duration(takeover.gap);
-            let verb = if takeover.is_return {
-                "leads again"
-            } else {
-                "takes over"
-            };
-            if gap == total {
-                format!("node {leader} {verb} after {gap}{contrast}")
-            } else {
-                format!(
-                    "node {leader} {verb} after {gap}, which makes {total} without a leader{contrast}"
-                )
+fn harms(runs: &Runs) -> Vec<Finding> {
+    let now = runs.now;
+    let mut harms = Vec::new();
+    if is_split(now) {
+        let contrast = match runs.had("two_leaders_ms") {
+            true => "{instead of two_leaders_ms}",
+            false => "",
+        };
+        harms.push(format!(
+            "{{leaders_max|2: two|up to #}} nodes lead at once, for a total of \
+             {{two_leaders_ms}}{contrast}\
+             {{leaders|<2:|2:, and two still do at the end|, and # still do at the end}}"
+        ));
+    }
+    let followers = Share {
+        part: "followers",
+        whole: "nodes_up",
+        noun: "running node",
+    };
+    if !now.has("leaders") {
+        let template = "no node leads when the run ends, after a total of {leaderless_ms} without \
+                        a leader{instead of leaderless_ms}";
+        harms.push(template.to_owned());
+    } else if now.number("leaders") == 1.0 && now.number("followers") < now.number("nodes_up") {
+        harms.push(format!(
+            "when the run ends, only {} {{followers|1: recognises|recognise}} node {{leader}} as leader",
+            followers.words(runs)
+        ));
+    }
+    harms
+        .into_iter()
+        .map(|harm| Rank::Harm.says(harm))
+        .collect()
+}
+
+/// Who takes over, and what that costs.
+fn succession(runs: &Runs) -> Vec<Finding> {
+    let now = runs.now;
+    let total = match now.number("takeover_ms") < now.number("leaderless_ms") && now.has("leaders")
+    {
+        true => ", which makes {leaderless_ms} without a leader",
+        false => "",
+    };
+    let contrast = match runs.had("leaderless_ms") && now.has("leaders") {
+        true => "{instead of leaderless_ms}",
+        false => "",
+    };
+    let mut findings = vec![Rank::Effect.says(format!(
+        "node {{successor}} {{successor_returned|0: takes over|leads again}} after \
+         {{takeover_ms}}{total}{contrast}"
+    ))];
+    if now.has("successor_returned") {
+        findings.push(Rank::Detail.says("no other node has replaced it by then"));
+        return findings;
+    }
+    // A short timeout sets off one election after another, so none of them has a cost of its own.
+    if !is_split(now) && !runs.differs("param.poll_every") {
+        findings.push(Rank::Detail.says(format!(
+            "that election takes {{takeover_messages|1: # message|# messages}}{}",
+            match runs.had("successor_returned") {
+                true => "",
+                false => "{instead of takeover_messages}",
             }
-        }
+        )));
     }
-}
-
-fn cost(now: &Summary, previous: Option<Summary>) -> String {
-    match now.takeover {
-        _ if now.leader.is_none() => String::new(),
-        Some(takeover) if takeover.is_return => "No other node replaced it in time.".to_owned(),
-        Some(takeover) => {
-            let earlier = previous
-                .and_then(|previous| previous.takeover)
-                .filter(|previous| !previous.is_return);
-            let earlier = earlier.map(|previous| grouped(previous.messages));
-            let contrast = instead_of(&grouped(takeover.messages), earlier);
-            let returning_leader = now.leader.filter(|leader| *leader > takeover.leader);
-            let follow_up =
-                returning_leader.map(|leader| format!(" Node {leader} later takes the lead back."));
-            format!(
-                "That election takes {}{contrast}.{}",
-                messages(takeover.messages),
-                follow_up.unwrap_or_default()
-            )
-        }
-        None => {
-            let earlier = previous.map(|previous| grouped(previous.election_messages));
-            let contrast = instead_of(&grouped(now.election_messages), earlier);
-            let sent = messages(now.election_messages);
-            format!("Elections take {sent}{contrast}. Crash the leader to time a takeover.")
-        }
+    if now.number("leaders") == 1.0 && now.number("leader") > now.number("successor") {
+        findings.push(Rank::Detail.says("node {leader} takes the lead later"));
     }
+    findings
 }
 
 #[cfg(test)]

@@ -1,15 +1,15 @@
 //! Gossip: how many rounds an update takes to reach everyone, and how many messages.
 
 use faultline_design::value::number_text;
+use faultline_sim::Time;
 use faultline_systems::gossip::{Progress, Summary};
-use faultline_systems::panels::seconds;
-use faultline_systems::text::{counted, grouped};
+use faultline_systems::text::{counted, listed};
 use faultline_systems::{Lab, Value};
 
-use super::{OldFinding as Finding, Topic};
-use crate::Question;
+use super::shares::{Share, added_verb};
+use super::{Finding, Rank, Runs, Topic};
 use crate::question::Changes;
-use crate::words::instead_of;
+use crate::{Figures, Question};
 
 const THOUSAND_NODES: Changes = Changes::params(&[("nodes", "1000")]);
 const FANOUT_OF_TWO: Changes = Changes::params(&[("fanout", "2")]);
@@ -46,7 +46,7 @@ const QUESTIONS: &[Question] = &[
 ];
 
 /// The smallest cluster for which it makes sense to describe the last tenth of the nodes.
-const TAIL_NODES_MIN: u32 = 20;
+const TAIL_NODES_MIN: f64 = 20.0;
 
 pub(super) struct Gossip;
 
@@ -71,147 +71,169 @@ impl Topic for Gossip {
                 "no anti-entropy".to_owned()
             }
             ("anti_entropy", _) => format!("anti-entropy every {number}"),
+            ("timeout", _) => format!("a timeout of {number}"),
+            ("first_update", Value::Span(at)) if at.as_nanos() == 0 => {
+                "no automatic update".to_owned()
+            }
+            ("first_update", _) => format!("the first update at {number}"),
+            ("merge", Value::Choice("latest")) => {
+                "nodes keeping the last version received".to_owned()
+            }
+            ("merge", _) => "nodes keeping the highest version".to_owned(),
             ("lockstep", Value::Bool(true)) => "rounds in lockstep".to_owned(),
             ("lockstep", _) => "independent rounds".to_owned(),
             _ => return None,
         })
     }
 
-    fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
-        let now = Summary::of(after);
-        let previous = before.map(Summary::of);
-        let differs =
-            |name| before.is_some_and(|lab| lab.values().get(name) != after.values().get(name));
-        let finished = previous.filter(|previous| previous.is_finished);
-        let detail = match finished {
-            _ if !now.is_finished => shortfall(&now, finished),
-            _ if previous == Some(now) => no_change(after).to_owned(),
-            Some(previous) if differs("period") => {
-                let elapsed = seconds(now.elapsed);
-                let contrast = instead_of(&elapsed, Some(seconds(previous.elapsed)));
-                format!(
-                    "Those rounds last {elapsed}{contrast}. {}",
-                    cost(&now, finished)
-                )
+    fn event(&self, command: &[&str]) -> Option<String> {
+        Some(match command {
+            ["update", node] => format!("node {node} is updated"),
+            ["neighbors", node] => format!("node {node} starts gossiping with everyone"),
+            ["neighbors", node, peer] => format!("node {node} is limited to node {peer}"),
+            ["neighbors", node, peers @ ..] => {
+                format!("node {node} is limited to nodes {}", listed(peers, "and"))
             }
-            Some(previous) if differs("mode") && now.live >= TAIL_NODES_MIN => {
-                format!("{} {}", tail(&now, &previous), cost(&now, finished))
-            }
-            _ => cost(&now, finished),
+            _ => return None,
+        })
+    }
+
+    fn measure(&self, lab: &Lab, since: Time, figures: &mut Figures) {
+        let summary = Summary::of(lab);
+        let progress = match summary.progress {
+            Progress::NoUpdate => "none",
+            Progress::Spreading => "spreading",
+            Progress::Complete => "complete",
+            Progress::DiedOut => "died-out",
+            Progress::Lost => "lost",
         };
-        Finding {
-            effect: effect(&now, previous, after),
-            detail,
+        let was_done = summary.reached_all_at.is_some_and(|at| at <= since);
+        figures.add("progress", progress, "");
+        figures.add("finished", summary.is_finished, "");
+        figures.add("finished_earlier", was_done, "");
+        figures.add("spread_messages", summary.messages, "");
+        if summary.is_finished {
+            figures.add("tail_rounds", summary.tail_rounds, "");
+        }
+    }
+
+    fn findings(&self, runs: &Runs) -> Vec<Finding> {
+        let now = runs.now;
+        let mut findings = Vec::from_iter(shortfall(runs).map(|harm| Rank::Harm.says(harm)));
+        if now.has("forgotten") {
+            findings.push(Rank::Harm.says(
+                "an older version overwrites a newer one {forgotten|1: once|2: twice|# times}",
+            ));
+        }
+        let is_over_already = added_verb(runs).is_some() && now.has("finished_earlier");
+        match now.text("progress") {
+            "none" => findings.push(Rank::Effect.says("there is no update to spread")),
+            "complete" if is_over_already => findings.push(Rank::Effect.says(format!(
+                "{UPDATE} has already spread, and every live node has it at the end"
+            ))),
+            "complete" if now.has("finished") => findings.extend(spread(runs)),
+            "complete" => {
+                findings
+                    .push(Rank::Effect.says(format!("every live node has {UPDATE} in the end")));
+            }
+            "died-out" if !is_over_already && runs.had("finished") => {
+                findings.push(Rank::Detail.says(
+                    "the nodes send {spread_messages|1: # message|# messages}, where reaching \
+                 everyone took {before spread_messages}",
+                ))
+            }
+            "spreading" if !is_over_already && runs.had("finished") => {
+                findings.push(Rank::Detail.says(
+                    "before, it reached everyone in {before spread_rounds|1: # round|# rounds}",
+                ))
+            }
+            _ => {}
+        }
+        if runs.differs("param.timeout") && runs.differs("timeouts") {
+            findings.push(Rank::Effect.says(
+                "{timeouts|0: no exchange times|1: # exchange times|# exchanges time} out\
+                 {timeouts|0:, where {before timeouts} did before|{instead of timeouts}}",
+            ));
+        }
+        findings
+    }
+
+    fn why_idle(&self, param: &str, figures: &Figures) -> Option<&'static str> {
+        match param {
+            "fanout" if figures.number("param.fanout") >= figures.number("param.nodes") - 1.0 => {
+                Some("each node already contacts all the others")
+            }
+            "hot_rounds" if figures.text("param.mode") == "pull" => {
+                Some("nodes that only pull do not spread rumours")
+            }
+            "timeout" if !figures.has("timeouts") => Some("no exchange times out"),
+            _ => None,
         }
     }
 }
 
-fn rounds(count: u64) -> String {
-    counted(count, "round", "rounds")
-}
+const UPDATE: &str = "the {updates|1: update|last update}";
 
-fn effect(now: &Summary, previous: Option<Summary>, lab: &Lab) -> String {
-    let informed = grouped(now.informed.into());
-    let share = format!(
-        "{informed} of {}",
-        counted(now.live.into(), "node", "nodes")
-    );
-    let earlier = previous.filter(|previous| previous.progress != Progress::NoUpdate);
-    if now.is_finished {
-        let has_crashes = i64::from(now.live) < lab.values().int("nodes");
-        let everyone = if has_crashes {
-            "every live node"
-        } else {
-            "everyone"
-        };
-        let contrast = match earlier {
-            Some(previous) if previous.informed < previous.live => {
-                let missed = counted((previous.live - previous.informed).into(), "node", "nodes");
-                format!(", where before it missed {missed}")
-            }
-            _ => {
-                let finished = earlier.filter(|previous| previous.is_finished);
-                instead_of(
-                    &grouped(now.rounds),
-                    finished.map(|previous| grouped(previous.rounds)),
-                )
-            }
-        };
-        return format!(
-            "the update reaches {everyone} in {}{contrast}",
-            rounds(now.rounds)
-        );
-    }
-    let reached = earlier
-        .filter(|previous| previous.live == now.live)
-        .map(|previous| {
-            if previous.informed == previous.live && now.informed < now.live {
-                "all of them".to_owned()
-            } else {
-                grouped(previous.informed.into())
-            }
-        });
-    let contrast = instead_of(&informed, reached);
-    match now.progress {
-        Progress::NoUpdate => "there is no update to spread".to_owned(),
-        Progress::Lost => "the update is lost, because no live node has it".to_owned(),
-        Progress::DiedOut => format!("the rumour dies out after reaching {share}{contrast}"),
-        Progress::Spreading | Progress::Complete => {
-            format!("the run ends with the update on {share}{contrast}")
-        }
-    }
-}
-
-fn cost(now: &Summary, previous: Option<Summary>) -> String {
-    let earlier = previous.map(|previous| grouped(previous.messages));
-    let contrast = instead_of(&grouped(now.messages), earlier);
-    format!(
-        "Including replies, that takes {}{contrast}.",
-        counted(now.messages, "message", "messages")
-    )
-}
-
-fn tail(now: &Summary, previous: &Summary) -> String {
-    let need = match (now.tail_rounds, previous.tail_rounds) {
-        (0, 0) => "no extra round, as before".to_owned(),
-        (0, earlier) => format!("no extra round, where they needed {earlier}"),
-        (extra, earlier) => {
-            let contrast = instead_of(&grouped(extra), Some(grouped(earlier)));
-            counted(extra, "extra round", "extra rounds") + &contrast
-        }
+/// The harm of an update that has not reached every live node.
+fn shortfall(runs: &Runs) -> Option<String> {
+    let informed = Share {
+        part: "informed",
+        whole: "nodes_up",
+        noun: match runs.now.number("nodes_up") < runs.now.number("param.nodes") {
+            true => "live node",
+            false => "node",
+        },
     };
-    format!("The last tenth need {need}.")
-}
-
-/// The detail for an update that has not reached everyone.
-fn shortfall(now: &Summary, finished: Option<Summary>) -> String {
-    let messages = counted(now.messages, "message", "messages");
-    match (now.progress, finished) {
-        (Progress::NoUpdate, _) => "Update a node to start one.".to_owned(),
-        (Progress::Lost | Progress::Complete, _) => String::new(),
-        (Progress::DiedOut, Some(previous)) => format!(
-            "That takes {messages}, where reaching everyone took {}.",
-            grouped(previous.messages)
-        ),
-        (Progress::DiedOut, None) => {
-            format!("That takes {messages}. Anti-entropy would carry on where the rumour stops.")
-        }
-        (Progress::Spreading, Some(previous)) => {
-            format!(
-                "Before, it reached everyone in {}.",
-                rounds(previous.rounds)
-            )
-        }
-        (Progress::Spreading, None) => "Play on to see whether it reaches the rest.".to_owned(),
+    let share = informed.words(runs) + &informed.contrast(runs);
+    match runs.now.text("progress") {
+        "lost" => Some(format!("no live node is left with {UPDATE}")),
+        "died-out" => Some(format!("the rumour dies out with {UPDATE} on {share}")),
+        "spreading" => Some(format!("the run ends with {UPDATE} on only {share}")),
+        _ => None,
     }
 }
 
-fn no_change(lab: &Lab) -> &'static str {
-    if lab.values().int("fanout") >= lab.values().int("nodes") - 1 {
-        "Each node already contacts all the others, so try more nodes."
-    } else {
-        "The cost is the same too. Try another fanout or mode, or lose some messages."
+/// The rounds and the messages that it has taken to reach everyone.
+fn spread(runs: &Runs) -> Vec<Finding> {
+    let now = runs.now;
+    let is_comparable = runs.had("finished");
+    let contrast = |name: &str| match is_comparable {
+        true => format!("{{instead of {name}}}"),
+        false => String::new(),
+    };
+    let everyone = match now.number("nodes_up") < now.number("param.nodes") {
+        true => "every live node",
+        false => "everyone",
+    };
+    let earlier = match runs.before.map(|before| before.text("progress")) {
+        Some("spreading" | "died-out") => {
+            ", where before it was left on {before informed} of {before nodes_up} nodes".to_owned()
+        }
+        _ => contrast("spread_rounds"),
+    };
+    let mut findings = vec![Rank::Effect.says(format!(
+        "{UPDATE} reaches {everyone} in {{spread_rounds|0: no time|1: # round|# rounds}}{earlier}"
+    ))];
+    if runs.differs("param.period") {
+        findings.push(Rank::Detail.says(format!(
+            "the spread lasts {{spread_ms}}{}",
+            contrast("spread_ms")
+        )));
+    } else if is_comparable
+        && runs.differs("param.mode")
+        && now.number("nodes_up") >= TAIL_NODES_MIN
+    {
+        findings.push(Rank::Detail.says(
+            "the last tenth need {tail_rounds|0: no extra round\
+             {before tail_rounds|0:, as before|, where they needed #}\
+             |1: # extra round{instead of tail_rounds}|# extra rounds{instead of tail_rounds}}",
+        ));
     }
+    findings.push(Rank::Detail.says(format!(
+        "including replies, that takes {{spread_messages|1: # message|# messages}}{}",
+        contrast("spread_messages")
+    )));
+    findings
 }
 
 #[cfg(test)]

@@ -3,15 +3,20 @@
 #[cfg(test)]
 mod tests;
 
+use std::cmp::Ordering;
+
+use faultline_design::value::number_text;
+use faultline_sim::Time;
 use faultline_systems::sharding::hashing::Strategy;
-use faultline_systems::sharding::totals::{Flow, Move, Totals, replication_note};
-use faultline_systems::text::{counted, grouped};
+use faultline_systems::sharding::known::KnownHash;
+use faultline_systems::sharding::totals::{Flow, Totals};
+use faultline_systems::text::counted;
 use faultline_systems::{Lab, Value};
 
-use super::{OldFinding as Finding, Topic};
-use crate::Question;
+use super::shares::{Share, added_verb};
+use super::{Finding, Rank, Runs, Topic};
 use crate::question::Changes;
-use crate::words::instead_of;
+use crate::{Figures, Question};
 
 /// The fullest node is mentioned as a cost once it holds this multiple of a fair share.
 const OVERLOAD_FACTOR: f64 = 1.5;
@@ -47,16 +52,28 @@ impl Topic for Hashing {
 
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
         let text = match (param, value) {
+            ("lookups_per_s", Value::Int(0)) => "no lookups",
             (_, Value::Int(count)) => {
                 let (singular, plural) = match param {
                     "nodes" => ("node", "nodes"),
                     "virtual_nodes" => ("virtual node each", "virtual nodes each"),
                     "keys" => ("key", "keys"),
                     "replicas" => ("replica", "replicas"),
+                    "lookups_per_s" => ("lookup a second", "lookups a second"),
                     _ => return None,
                 };
                 return Some(counted(count.unsigned_abs(), singular, plural));
             }
+            ("transfer_gap", _) => {
+                return Some(format!("{} between transfers", number_text(value)));
+            }
+            ("hash", Value::Choice(name)) => {
+                let title = KnownHash::from_name(name).map(KnownHash::title);
+                return Some(title.map_or("the default hash".into(), |title| {
+                    format!("{title} as the hash")
+                }));
+            }
+            ("picture", Value::Choice(name)) => return Some(format!("the {name} picture")),
             ("strategy", Value::Choice("modulo")) => "modulo hashing",
             ("strategy", Value::Choice("ring")) => "a hash ring",
             ("strategy", Value::Choice("rendezvous")) => "rendezvous hashing",
@@ -64,206 +81,300 @@ impl Topic for Hashing {
             ("change", Value::Choice("add")) => "a node joining",
             ("change", Value::Choice("remove")) => "a node leaving",
             ("change", Value::Choice("none")) => "no planned change",
-            ("transfer", Value::Choice("acknowledged")) => "acknowledgements",
-            ("transfer", Value::Choice("unacknowledged")) => "no acknowledgements",
+            ("transfer", Value::Choice("acknowledged")) => "acknowledged transfers",
+            ("transfer", Value::Choice("unacknowledged")) => "unacknowledged transfers",
             _ => return None,
         };
         Some(text.to_owned())
     }
 
-    fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
-        let now = Totals::of(after.scene());
-        let previous = before.map(|lab| Totals::of(lab.scene()));
-        let previous = previous.as_ref();
-        let Finding { effect, detail } = match (Subject::of(&now, previous), &now.last_move) {
-            (Subject::Losses, _) => return losses(&now, previous),
-            (Subject::Moves, Some(last_move)) => moves(&now, last_move, previous),
-            _ => balance(&now, previous),
+    fn event(&self, command: &[&str]) -> Option<String> {
+        Some(match command {
+            ["add", node] => format!("node {node} joins"),
+            ["remove", node] => format!("node {node} leaves"),
+            ["weight", node, weight] => format!("node {node} gets a weight of {weight}"),
+            ["lookup", key @ ..] => format!("the client looks up {}", key.join(" ")),
+            ["locate", key @ ..] => format!("{} is located", key.join(" ")),
+            ["rate", "0"] => "the client stops looking up keys".to_owned(),
+            ["rate", rate] => format!("the lookup rate becomes {rate} a second"),
+            _ => return None,
+        })
+    }
+
+    fn measure(&self, lab: &Lab, since: Time, figures: &mut Figures) {
+        let totals = Totals::of(lab.scene());
+        let count = |name| figures.number(name) as u64;
+        let failed = count("lookups_missed") + count("lookups_unanswered");
+        figures.add("lookups", count("lookups_ok") + failed, "");
+        figures.add("lookups_failed", failed, "");
+        figures.add("keys_unrecoverable", totals.lost, "");
+        figures.add("keys_unreachable", totals.unreachable, "");
+        figures.add("copies_awaited", totals.awaited, "");
+        figures.add("client_stopped", totals.is_client_stopped, "");
+        figures.add("members", totals.members, "");
+        figures.add("points", totals.points, "");
+        figures.add("replication", totals.replication, "");
+        figures.add("weighted", totals.is_weighted, "");
+        let copies = totals.replication * figures.number("keys_total") as usize;
+        figures.add("copies", copies, "");
+        if let Some(is_found) = totals.is_found {
+            figures.add("lookup_found", is_found, "");
+        }
+        let Some(last_move) = totals.last_move else {
+            return;
         };
-        let caveat = unfinished(&now)
-            .or_else(|| last_node(after))
-            .or_else(|| replication_note(after.scene()))
-            .or_else(|| {
-                let (previous, lab) = previous.zip(before)?;
-                let is_other_setting = lab.values() != after.values();
-                storage(&now, previous)
-                    .or_else(|| describe_no_change(&now, previous).filter(|_| is_other_setting))
-            });
-        Finding {
-            effect,
-            detail: caveat.unwrap_or(detail),
+        let order = match last_move.at.cmp(&since) {
+            Ordering::Less => "earlier",
+            Ordering::Equal => "same",
+            Ordering::Greater => "later",
+        };
+        figures.add("change_order", order, "");
+        figures.add("change_at_ms", last_move.at.since(Time::ZERO), "ms");
+        figures.add("reassigned_percent", last_move.percent, "%");
+        match last_move.flow {
+            Flow::AllTo(node) => figures.add("only_receiver", node.as_str(), ""),
+            Flow::AllFrom(node) => figures.add("only_sender", node.as_str(), ""),
+            Flow::Other => {}
+        }
+        for other in last_move.alternatives {
+            let name = match other.strategy {
+                Strategy::Modulo => "modulo_percent",
+                _ => "ring_percent",
+            };
+            figures.add(name, other.percent, "%");
+        }
+    }
+
+    fn findings(&self, runs: &Runs) -> Vec<Finding> {
+        let now = runs.now;
+        let has_move = now.get("reassigned_percent").is_some();
+        let verb = added_verb(runs);
+        // A change that came before the reader's command is not its result.
+        let is_about_move = has_move && (verb.is_none() || now.text("change_order") != "earlier");
+        let mut findings = harms(runs, is_about_move);
+        let is_harmless = findings.is_empty();
+        findings.extend(recoveries(runs));
+        if verb == Some("lookup")
+            && runs
+                .before
+                .is_some_and(|run| run.text("lookup_key").is_empty())
+        {
+            findings.push(Rank::Effect.says(match now.get("lookup_found") {
+                Some(_) => "{lookup_found|0: the key is not found|it finds the key}",
+                None => "that lookup gets no answer",
+            }));
+            return findings;
+        }
+        let is_about_lookups = verb == Some("rate") || runs.differs("param.lookups_per_s");
+        if is_about_lookups && !now.has("lookups_failed") {
+            findings.push(Rank::Effect.says(
+                "{lookups|0: no key is looked up|1: the only lookup finds its key\
+                 |2: both lookups find their key|all # lookups find their key}",
+            ));
+        }
+        if verb.is_some() && !is_about_move {
+            let reachable = Rank::Effect.says("every key can still be reached");
+            findings.extend((is_harmless && findings.is_empty()).then_some(reachable));
+            findings.extend(duration(runs));
+        } else if now.has("copies_awaited") {
+            findings.extend(alternative(runs));
+        } else if has_move && !(runs.differs("param.virtual_nodes") && now.has("points")) {
+            findings.push(Rank::Effect.says(moves(runs, "") + flow(now)));
+            findings.extend(costs(runs));
+        } else if !now.has("keys_unrecoverable") {
+            findings.extend(balance(runs));
+        }
+        // A lookup that overtakes its key is part of any move, so it is no harm by itself.
+        if now.has("lookups_failed") && is_harmless && (is_about_lookups || verb.is_some()) {
+            let misses = LOOKUPS.clause(runs, "misses its key", "miss their key");
+            findings.push(Rank::Effect.says(misses));
+        }
+        findings
+    }
+
+    fn why_idle(&self, param: &str, figures: &Figures) -> Option<&'static str> {
+        let has_move = figures.has("reassigned_percent");
+        match param {
+            "picture" => Some("it changes only what is drawn"),
+            "virtual_nodes" if !figures.has("points") => Some("only a hash ring has virtual nodes"),
+            "transfer" | "transfer_gap" if !has_move && figures.number("replication") == 1.0 => {
+                Some("no key moves")
+            }
+            "replicas" if figures.number("replication") == figures.number("members") => {
+                Some("every node already has every key")
+            }
+            _ => None,
         }
     }
 }
 
-/// The figure that a sentence leads with.
-enum Subject {
-    Losses,
-    Moves,
-    Balance,
-}
+const LOOKUPS: Share = Share {
+    part: "lookups_failed",
+    whole: "lookups",
+    noun: "lookup",
+};
 
-impl Subject {
-    fn of(now: &Totals, previous: Option<&Totals>) -> Self {
-        // If the number of virtual nodes has changed, lead with the balance. They exist to even out
-        // the load, and affect the number of moved keys only by chance.
-        let has_other_points = previous.is_some_and(|previous| {
-            now.virtual_nodes != previous.virtual_nodes && now.strategy == Some(Strategy::Ring)
-        });
-        if now.lost > 0 || previous.is_some_and(|previous| previous.lost > 0) {
-            Self::Losses
-        } else if has_other_points || now.last_move.is_none() {
-            Self::Balance
-        } else {
-            Self::Moves
-        }
+const fn keys(part: &'static str) -> Share {
+    Share {
+        part,
+        whole: "keys_total",
+        noun: "key",
     }
 }
 
-fn percent(share: f64) -> String {
-    format!("{share:.1}%")
+fn harms(runs: &Runs, is_about_move: bool) -> Vec<Finding> {
+    let now = runs.now;
+    let mut harms = Vec::new();
+    if now.has("keys_unrecoverable") {
+        harms.push(keys("keys_unrecoverable").clause(runs, "is lost", "are lost"));
+    }
+    if now.has("keys_unreachable") {
+        let unreachable = keys("keys_unreachable");
+        harms.push(unreachable.clause(runs, "is left unreachable", "are left unreachable"));
+    }
+    if now.has("client_stopped") {
+        harms.push("the client is left unable to look up any key".to_owned());
+    }
+    let awaited = "{copies_awaited} {replication|1: {copies_awaited|1: key|keys}\
+                   |{copies_awaited|1: copy|copies}}";
+    match (now.has("copies_awaited"), is_about_move) {
+        (true, true) => harms.push(format!(
+            "{}, but the run ends with {awaited} still to arrive",
+            moves(runs, "must ")
+        )),
+        (true, false) => harms.push(format!(
+            "the run ends with {awaited} still to be moved{{instead of copies_awaited}}"
+        )),
+        (false, _) => {}
+    }
+    if now.has("lookups_unanswered") || now.has("lookups_failed") && !harms.is_empty() {
+        harms.push(LOOKUPS.clause(runs, "fails", "fail"));
+    }
+    harms
+        .into_iter()
+        .map(|harm| Rank::Harm.says(harm))
+        .collect()
 }
 
-/// A count of keys or, with replicas, of copies.
-fn count_of_keys(totals: &Totals, count: u64) -> String {
-    let singular = if totals.replication == 1 {
-        "key"
+/// The harm that the change has put an end to.
+fn recoveries(runs: &Runs) -> Option<Finding> {
+    let is_over = |name| runs.had(name) && !runs.now.has(name);
+    let template = if is_over("keys_unrecoverable") {
+        "no key is lost, where {before keys_unrecoverable|1: # was|# were} before"
+    } else if is_over("keys_unreachable") && !runs.now.has("keys_unrecoverable") {
+        "every key can be reached, where {before keys_unreachable} could not before"
     } else {
-        "copy"
-    };
-    counted(count, singular, totals.noun())
-}
-
-/// The contrast for a count whose noun has just been named.
-fn instead_of_count(now: u64, previous: Option<u64>) -> String {
-    instead_of(&grouped(now), previous.map(grouped))
-}
-
-fn losses(now: &Totals, previous: Option<&Totals>) -> Finding {
-    let lost = counted(now.lost, "key is", "keys are");
-    let contrast = instead_of_count(now.lost, previous.map(|previous| previous.lost));
-    let moved = now.last_move.as_ref().map(|last_move| {
-        let share = percent(last_move.percent);
-        format!("Of all the {}, {share} reach a new node.", now.noun())
-    });
-    Finding {
-        effect: format!("{lost} lost{contrast}"),
-        detail: moved.unwrap_or_default(),
-    }
-}
-
-fn moves(now: &Totals, last_move: &Move, previous: Option<&Totals>) -> Finding {
-    let share = percent(last_move.percent);
-    let earlier = previous.and_then(|previous| previous.last_move.as_ref());
-    let contrast = instead_of(&share, earlier.map(|earlier| percent(earlier.percent)));
-    let flow = match &last_move.flow {
-        Flow::AllTo(node) => format!(", all to node {node}"),
-        Flow::AllFrom(node) => format!(", all from node {node}"),
-        Flow::Other => String::new(),
-    };
-    // Skip the strategy that the reader has just left, since the contrast already gives its figure.
-    let previous_strategy = previous.and_then(|previous| previous.strategy);
-    let mut alternatives = last_move.alternatives.iter();
-    let alternative = alternatives.rfind(|other| Some(other.strategy) != previous_strategy);
-    let alternative = alternative.map(|other| {
-        let name = match other.strategy {
-            Strategy::Modulo => "Modulo hashing",
-            _ => "A hash ring",
-        };
-        format!("{name} would move {}.", percent(other.percent))
-    });
-    let load = (alternative.is_none() || now.fullest_over_mean >= OVERLOAD_FACTOR).then(|| {
-        let ratio = |totals: &Totals| format!("{:.2}", totals.fullest_over_mean);
-        let current = ratio(now);
-        let contrast = instead_of(&ratio(now), previous.map(ratio));
-        let baseline_name = now.baseline_name();
-        format!("The fullest node has {current} times {baseline_name}{contrast}.")
-    });
-    let details: Vec<String> = alternative.into_iter().chain(load).collect();
-    Finding {
-        effect: format!("{share} of the {} move{contrast}{flow}", now.noun()),
-        detail: details.join(" "),
-    }
-}
-
-fn balance(now: &Totals, previous: Option<&Totals>) -> Finding {
-    let contrast = instead_of_count(now.fullest, previous.map(|previous| previous.fullest));
-    let effect = format!(
-        "the fullest node has {:.2} times {}: {}{contrast}",
-        now.fullest_over_mean,
-        now.baseline_name(),
-        count_of_keys(now, now.fullest)
-    );
-    let moved = now.last_move.as_ref();
-    let moved = moved.map(|moved| format!("{} of the {} move", percent(moved.percent), now.noun()));
-    let other_ring = previous
-        .filter(|previous| previous.points > 0 && previous.virtual_nodes != now.virtual_nodes);
-    let earlier_points = other_ring.map(|previous| previous.points);
-    let detail = match (earlier_points, moved) {
-        (Some(earlier), moved) if now.points > 0 => format!(
-            "Clients store {} instead of {}{}.",
-            counted(now.points, "point", "points"),
-            grouped(earlier),
-            moved.map_or_else(String::new, |moved| format!(", and {moved}"))
-        ),
-        (_, Some(moved)) => format!("{moved}."),
-        (_, None) => "No node joins or leaves, so no key changes owner.".to_owned(),
-    };
-    Finding { effect, detail }
-}
-
-fn last_node(lab: &Lab) -> Option<String> {
-    let values = lab.values();
-    let is_refused = values.int("nodes") == 1 && values.choice("change") == "remove";
-    (is_refused && lab.commands().is_empty()).then(|| "The last node cannot leave.".to_owned())
-}
-
-fn unfinished(now: &Totals) -> Option<String> {
-    let verb = if now.misplaced == 1 { "is" } else { "are" };
-    let misplaced = count_of_keys(now, now.misplaced);
-    (now.misplaced > 0).then(|| format!("When the run ends, {misplaced} {verb} still misplaced."))
-}
-
-/// Describes how many copies the nodes store, if the number of replicas has changed.
-fn storage(now: &Totals, previous: &Totals) -> Option<String> {
-    (now.replication != previous.replication).then(|| {
-        let contrast = instead_of_count(now.stored, Some(previous.stored));
-        format!(
-            "The nodes store {}{contrast}.",
-            count_of_keys(now, now.stored)
-        )
-    })
-}
-
-/// The sentence for a change that affected neither the moved keys nor the load. It says what did
-/// change, or what else to try.
-fn describe_no_change(now: &Totals, previous: &Totals) -> Option<String> {
-    let figures = |totals: &Totals| {
-        let moved = totals
-            .last_move
-            .as_ref()
-            .map(|moved| percent(moved.percent));
-        (totals.fullest, totals.stored, totals.points, moved)
-    };
-    if figures(now) != figures(previous) {
         return None;
-    }
-    let duration = |totals: &Totals| {
-        let moved = totals
-            .last_move
-            .as_ref()
-            .filter(|_| totals.misplaced == 0)?;
-        Some(format!("{:.1}\u{a0}s", moved.duration.as_secs_f64()))
     };
-    Some(match (duration(now), duration(previous)) {
-        _ if now.virtual_nodes != previous.virtual_nodes => {
-            "Only a hash ring has virtual nodes.".to_owned()
-        }
-        (Some(current), Some(earlier)) if current != earlier => {
-            format!("The move takes {current} instead of {earlier}.")
-        }
-        _ => {
-            "This setting affects neither the moves nor the load. Try another strategy.".to_owned()
-        }
-    })
+    Some(Rank::Effect.says(template))
+}
+
+/// The share of the keys that the last change gives to other nodes.
+fn moves(runs: &Runs, modal: &str) -> String {
+    let share = "{reassigned_percent} of the {replication|1: keys|copies}";
+    let contrast = "{instead of reassigned_percent}";
+    match (added_verb(runs), runs.now.text("change_order")) {
+        (None, _) => format!("{share} {modal}move{contrast}"),
+        // The earlier run's figure is that of another change.
+        (Some(_), "same") => format!("{share} {modal}move"),
+        (Some(_), _) => format!("the change at {{change_at_ms}} reassigns {share}{contrast}"),
+    }
+}
+
+fn flow(now: &Figures) -> &'static str {
+    match (now.get("only_receiver"), now.get("only_sender")) {
+        (Some(_), _) => ", all to node {only_receiver}",
+        (_, Some(_)) => ", all from node {only_sender}",
+        _ => "",
+    }
+}
+
+/// How long a finished move has taken, if the same move took another time before.
+fn duration(runs: &Runs) -> Option<Finding> {
+    let is_same_move = !runs.differs("reassigned_percent") && !runs.differs("change_at_ms");
+    let is_finished = !runs.now.has("keys_misplaced") && !runs.had("keys_misplaced");
+    (is_same_move && is_finished && runs.differs("move_ms"))
+        .then(|| Rank::Detail.says("the move takes {move_ms}{instead of move_ms}"))
+}
+
+/// What another strategy would move, unless the contrast has already given that figure.
+fn alternative(runs: &Runs) -> Option<Finding> {
+    let is_new = |name, strategy| {
+        let was_used = runs
+            .before
+            .is_some_and(|run| run.text("param.strategy") == strategy);
+        runs.now.get(name).is_some() && !was_used
+    };
+    let template = if runs.differs("param.virtual_nodes") && is_new("ring_percent", "ring") {
+        "only a hash ring has virtual nodes, and one would move {ring_percent}\
+         {instead of ring_percent}"
+    } else if is_new("modulo_percent", "modulo") {
+        "modulo hashing would move {modulo_percent}"
+    } else if is_new("ring_percent", "ring") {
+        "a hash ring would move {ring_percent}"
+    } else {
+        return None;
+    };
+    Some(Rank::Detail.says(template))
+}
+
+const FULLEST: &str = "the fullest node has {load_max_over_mean:2} times \
+                       {weighted|0: its fair share|the average}";
+
+fn storage(runs: &Runs) -> Option<Finding> {
+    let now = runs.now;
+    let template = if now.number("replication") < now.number("param.replicas") {
+        "{members|1: a single node can hold only one copy of each key\
+         |there are only # nodes, so each key has # copies}"
+    } else if now.number("keys_total") < now.number("param.keys") {
+        "rendezvous hashing is limited to {keys_total} keys here"
+    } else if runs.differs("replication") {
+        "the nodes store {copies|1: # copy|# copies}{instead of copies}"
+    } else {
+        return None;
+    };
+    Some(Rank::Detail.says(template))
+}
+
+/// The details of a finished move.
+fn costs(runs: &Runs) -> Vec<Finding> {
+    let mut costs = Vec::from_iter(storage(runs).or_else(|| duration(runs)));
+    if costs.is_empty() {
+        costs.extend(alternative(runs));
+    }
+    let is_overloaded = runs.now.number("load_max_over_mean") >= OVERLOAD_FACTOR;
+    if (costs.is_empty() || is_overloaded) && !runs.now.has("keys_misplaced") {
+        // The earlier run's load is no guide if its keys were not in place.
+        let contrast = match runs.had("keys_misplaced") {
+            true => "",
+            false => "{instead of load_max_over_mean:2}",
+        };
+        costs.push(Rank::Detail.says(format!("{FULLEST}{contrast}")));
+    }
+    costs
+}
+
+fn balance(runs: &Runs) -> Vec<Finding> {
+    let now = runs.now;
+    let contrast = match runs.had("keys_misplaced") {
+        true => "",
+        false => "{instead of keys_max}",
+    };
+    let load = match now.number("members") {
+        1.0 => "the only node holds every key".to_owned(),
+        _ => format!("{FULLEST}: {{keys_max|1: # key|# keys}}{contrast}"),
+    };
+    let mut findings = vec![Rank::Effect.says(load)];
+    findings.extend(storage(runs));
+    if runs.differs("param.virtual_nodes") && now.has("points") {
+        let points = "clients store {points|1: # point|# points}{instead of points}";
+        findings.push(Rank::Detail.says(points));
+    }
+    let is_last = now.number("members") == 1.0 && now.text("param.change") == "remove";
+    findings.push(Rank::Detail.says(match now.get("reassigned_percent") {
+        Some(_) => "{reassigned_percent} of the {replication|1: keys|copies} move",
+        None if is_last => "the last node cannot leave",
+        None => "no node joins or leaves, so no key moves",
+    }));
+    findings
 }

@@ -1,14 +1,14 @@
 //! Quorums: stale reads, failed requests, and the latency that larger quorums cost.
 
 use faultline_design::value::number_text;
+use faultline_sim::Time;
 use faultline_systems::quorum::Summary;
-use faultline_systems::text::{capitalised, counted, grouped, listed};
 use faultline_systems::{Lab, Value};
 
-use super::{OldFinding as Finding, Topic};
-use crate::Question;
+use super::shares::{Share, added_verb};
+use super::{Finding, Rank, Runs, Topic};
 use crate::question::Changes;
-use crate::words::{Readings, instead_of};
+use crate::{Figures, Question};
 
 const QUORUMS_OF_ONE: Changes = Changes::params(&[("r", "1"), ("w", "1")]);
 const SUM_OF_N: Changes = Changes::params(&[("w", "2")]);
@@ -65,7 +65,8 @@ impl Topic for Quorums {
         Some(match param {
             "n" | "r" | "w" => format!("{}\u{a0}=\u{a0}{number}", param.to_uppercase()),
             "timeout" => format!("a timeout of {number}"),
-            "failure_percent" => format!("replicas down {number}% of the time"),
+            "failure_percent" => format!("a failure probability of {number}%"),
+            "scenario" => traffic(value)?.to_owned(),
             "read_repair" => feature("read repair"),
             "write_back" => feature("write-back"),
             "hinted_handoff" => feature("hinted handoff"),
@@ -73,267 +74,271 @@ impl Topic for Quorums {
         })
     }
 
-    fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
-        let now = Store::of(after);
-        let previous = before.map(Store::of);
-        if let Some(finding) = now.impossible() {
-            return finding;
+    fn event(&self, command: &[&str]) -> Option<String> {
+        match command {
+            ["read"] => Some("a read is sent".to_owned()),
+            ["write", ..] => Some("a write is sent".to_owned()),
+            _ => None,
         }
-        if now.reads.finished() + now.writes.finished() == 0 {
-            return Finding {
-                effect: "no read or write finishes".to_owned(),
-                detail: "Send a write and then a read, or choose other traffic.".to_owned(),
+    }
+
+    fn node_noun(&self) -> &'static str {
+        "replica"
+    }
+
+    fn measure(&self, lab: &Lab, _since: Time, figures: &mut Figures) {
+        let summary = Summary::of(lab);
+        for (kind, unanswered) in ["reads", "writes"].into_iter().zip(summary.unanswered) {
+            let count = |outcome| figures.number(&format!("{kind}_{outcome}")) as u64;
+            figures.add(kind, count("ok") + count("failed"), "");
+            figures.add(format!("{kind}_unanswered"), unanswered, "");
+        }
+        let stale = (figures.number("stale_reads") + figures.number("reads_back")) as u64;
+        let bad = stale + figures.number("reads_failed") as u64;
+        figures.add("unanswered", summary.unanswered.iter().sum::<u64>(), "");
+        figures.add("reads_stale", stale, "");
+        figures.add("reads_stale_or_failed", bad, "");
+        figures.add("reachable_min", summary.reachable_min, "");
+        figures.add("down_percent", summary.down_percent, "%");
+        figures.add("client_stopped", summary.is_client_stopped, "");
+    }
+
+    fn findings(&self, runs: &Runs) -> Vec<Finding> {
+        let now = runs.now;
+        let harms = [failures(runs), unanswered(runs), stoppage(runs)];
+        let harms = harms.into_iter().flatten();
+        let mut findings: Vec<_> = harms.map(|harm| Rank::Harm.says(harm)).collect();
+        let is_available = findings.is_empty();
+        if now.has("reads_stale") {
+            let none = match runs.before.is_some() && !runs.had("reads_stale") && is_available {
+                true => " instead of none",
+                false => "",
             };
+            let is_few = now.number("reads_stale") == now.number("reads");
+            let stale = reads("reads_stale").clause(runs, "is stale", "are stale");
+            findings.push(Rank::Harm.says(stale + if is_few { "" } else { none }));
+        } else if is_available {
+            findings.push(Rank::Effect.says(success(runs)));
         }
-        let previous = previous.as_ref();
-        let has_failures = now.failed() > 0;
-        let mentions_stale = now.stale > 0 || previous.is_some_and(|previous| previous.stale > 0);
-        let is_mostly_failing = now.failed() > now.stale;
-        let effect = match (has_failures, mentions_stale && now.reads.ok > 0) {
-            (false, _) => now.staleness(previous),
-            (true, false) => now.failures(previous),
-            (true, true) => format!(
-                "{}, and {}",
-                now.failures(previous),
-                now.staleness(previous)
-            ),
+        if runs.differs("param.failure_percent") && now.text("param.scenario") == "failures" {
+            findings.push(Rank::Detail.says(
+                "on average, a replica is down for {down_percent:0} of the run\
+                 {instead of down_percent:0}",
+            ));
+        }
+        let details = match has_failures(now) {
+            true => vec![why_failing(now)],
+            false => vec![why_stale(runs).map(str::to_owned), repairs(runs)],
         };
-        let detail = if is_mostly_failing {
-            now.why_failing()
-        } else {
-            format!("{} {}", now.why_stale_or_not(), now.cost(previous))
-        };
-        Finding { effect, detail }
+        let latency = is_available.then(|| latency(runs));
+        let details = details.into_iter().chain(latency).flatten();
+        findings.extend(details.map(|detail| Rank::Detail.says(detail)));
+        findings
+    }
+
+    fn why_idle(&self, param: &str, figures: &Figures) -> Option<&'static str> {
+        match param {
+            "failure_percent" if figures.text("param.scenario") != "failures" => {
+                Some("replicas fail at random only when Traffic is \u{201c}Random failures\u{201d}")
+            }
+            _ if figures.has("unanswered") => None,
+            _ if !figures.has("reads") && !figures.has("writes") => Some("there is no traffic"),
+            "timeout" if !has_failures(figures) => Some("every request gets its quorum in time"),
+            "w" if !figures.has("writes") && !has_failures(figures) => Some("nothing is written"),
+            "read_repair" if !figures.has("repairs") => Some("no read triggers a repair"),
+            "hinted_handoff" if !figures.has("hints") && !figures.has("hints_delivered") => {
+                Some("no write leaves a hint to deliver")
+            }
+            _ => None,
+        }
     }
 }
 
-/// The reads or the writes of a run.
-struct Requests {
-    /// "read" or "write".
-    noun: &'static str,
-    ok: u64,
-    failed: u64,
-    /// The mean latency of those that succeeded.
-    millis: u64,
+fn traffic(value: Value) -> Option<&'static str> {
+    let Value::Choice(scenario) = value else {
+        return None;
+    };
+    Some(match scenario {
+        "guide" => "the workshop\u{2019}s reads and crashes",
+        "workload" => "alternating writes and reads",
+        "stale" => "writes and reads on a lossy network",
+        "none" => "no automatic traffic",
+        "two-clients" => "Alice writing and Bob reading on command",
+        "failures" => "replicas that fail at random",
+        "roaming" => "a roaming client",
+        "price" => "a price that Alice sets on command",
+        _ => return None,
+    })
 }
 
-impl Requests {
-    fn of(readings: &Readings, noun: &'static str) -> Self {
-        Self {
-            noun,
-            ok: readings.count(&format!("{noun}s_ok")),
-            failed: readings.count(&format!("{noun}s_failed")),
-            millis: readings.number(&format!("{noun}_ms")).round() as u64,
-        }
-    }
-
-    fn finished(&self) -> u64 {
-        self.ok + self.failed
-    }
-
-    /// Such as "3 of 27 reads".
-    fn share(&self, part: u64) -> String {
-        let all = counted(self.finished(), self.noun, &format!("{}s", self.noun));
-        format!("{} of {all}", grouped(part))
+const fn reads(part: &'static str) -> Share {
+    Share {
+        part,
+        whole: "reads",
+        noun: "read",
     }
 }
 
-/// A run's settings and measurements.
-struct Store {
-    n: u64,
-    r: u64,
-    w: u64,
-    traffic: &'static str,
-    reads: Requests,
-    writes: Requests,
-    /// Reads that missed an acknowledged write, or returned an older value than an earlier read
-    /// did.
-    stale: u64,
-    /// The stale reads that missed an acknowledged write.
-    missed: u64,
-    had_partition: bool,
-    summary: Summary,
+const FAILED_WRITES: Share = Share {
+    part: "writes_failed",
+    whole: "writes",
+    noun: "write",
+};
+
+fn has_failures(figures: &Figures) -> bool {
+    figures.has("reads_failed") || figures.has("writes_failed")
 }
 
-impl Store {
-    fn of(lab: &Lab) -> Self {
-        let values = lab.values();
-        let readings = Readings::of(lab);
-        let [n, r, w] = ["n", "r", "w"].map(|name| values.int(name).unsigned_abs());
-        let mut commands = lab.commands().into_iter();
-        let missed = readings.count("stale_reads");
-        Self {
-            n,
-            r,
-            w,
-            traffic: values.choice("scenario"),
-            reads: Requests::of(&readings, "read"),
-            writes: Requests::of(&readings, "write"),
-            stale: missed + readings.count("reads_back"),
-            missed,
-            had_partition: commands.any(|command| command.text.starts_with("partition")),
-            summary: Summary::of(lab),
-        }
-    }
-
-    fn failed(&self) -> u64 {
-        self.reads.failed + self.writes.failed
-    }
-
-    /// The finding if a quorum is larger than the cluster.
-    fn impossible(&self) -> Option<Finding> {
-        let (requests, sizes) = if self.r.min(self.w) > self.n {
-            ("read or write", "R and W")
-        } else if self.r > self.n {
-            ("read", "R")
-        } else if self.w > self.n {
-            ("write", "W")
-        } else {
-            return None;
-        };
-        Some(Finding {
-            effect: format!("no {requests} can succeed, because N is smaller than {sizes}"),
-            detail: format!("Lower {sizes} to {}, or raise N.", self.n),
-        })
-    }
-
-    fn staleness(&self, previous: Option<&Self>) -> String {
-        let earlier = previous
-            .filter(|previous| previous.reads.ok > 0)
-            .map(|previous| previous.stale);
-        match (self.stale, earlier) {
-            _ if self.reads.finished() == 0 => {
-                "every write succeeds, but nothing is read".to_owned()
+fn failures(runs: &Runs) -> Option<String> {
+    let failed_reads = reads("reads_failed");
+    let both = match ["reads_failed", "writes_failed"].map(|name| runs.now.has(name)) {
+        [false, false] => return None,
+        [true, false] => return Some(failed_reads.clause(runs, "fails", "fail")),
+        [false, true] => return Some(FAILED_WRITES.clause(runs, "fails", "fail")),
+        [true, true] => [failed_reads, FAILED_WRITES].map(|share| share.words(runs)),
+    };
+    let counts = ["reads_failed", "writes_failed", "reads", "writes"];
+    let contrast = match runs.before {
+        Some(before) if !has_failures(before) => "",
+        Some(_) if !counts.iter().any(|name| runs.differs(name)) => ", as before",
+        Some(before) => match ["reads_failed", "writes_failed"].map(|name| before.has(name)) {
+            [true, false] => " instead of {before reads_failed|1: # read|# reads}",
+            [false, true] => " instead of {before writes_failed|1: # write|# writes}",
+            _ if runs.differs("reads") || runs.differs("writes") => {
+                " instead of {before reads_failed} of {before reads} and \
+                 {before writes_failed} of {before writes}"
             }
-            (0, None) => "no read is stale".to_owned(),
-            (0, Some(0)) => "still no read is stale".to_owned(),
-            (0, Some(1)) => "no read is stale, where 1 was before".to_owned(),
-            (0, Some(count)) => format!("no read is stale, where {} were before", grouped(count)),
-            (stale, _) => {
-                let verb = if stale == 1 { "is" } else { "are" };
-                let contrast = instead_of(&grouped(stale), earlier.map(count_or_none));
-                format!("{} {verb} stale{contrast}", self.reads.share(stale))
-            }
-        }
-    }
-
-    fn failures(&self, previous: Option<&Self>) -> String {
-        let failing = [&self.reads, &self.writes]
-            .into_iter()
-            .filter(|requests| requests.failed > 0);
-        let shares = listed(
-            failing.map(|requests| requests.share(requests.failed)),
-            "and",
-        );
-        let verb = if self.failed() == 1 { "fails" } else { "fail" };
-        let counts = |store: &Self| (store.reads.failed, store.writes.failed);
-        let contrast = match previous {
-            None => String::new(),
-            Some(previous) if counts(previous) == counts(self) => ", as before".to_owned(),
-            Some(previous) if previous.failed() == 0 => " instead of none".to_owned(),
-            Some(previous) => {
-                let (reads, writes) = counts(previous);
-                let earlier = [
-                    (reads > 0).then(|| counted(reads, "read", "reads")),
-                    (writes > 0).then(|| counted(writes, "write", "writes")),
-                ];
-                format!(
-                    " instead of {}",
-                    listed(earlier.into_iter().flatten(), "and")
-                )
-            }
-        };
-        format!("{shares} {verb}{contrast}")
-    }
-
-    fn why_failing(&self) -> String {
-        let to_read = u64::from(self.summary.needed_to_read);
-        let to_write = self.w;
-        if self.summary.had_outage {
-            let replicas = counted(self.n, "replica", "replicas");
-            if to_read == to_write {
-                format!("Both reads and writes must reach {to_write} of the {replicas}.")
-            } else {
-                format!("Writes must reach {to_write} of the {replicas}, and reads {to_read}.")
-            }
-        } else if self.summary.had_loss {
-            "Nothing is sent again, so lost messages can leave a request short of its quorum."
-                .to_owned()
-        } else {
-            "Too few replicas answer before the timeout.".to_owned()
-        }
-    }
-
-    fn why_stale_or_not(&self) -> &'static str {
-        let overlaps = self.r + self.w > self.n;
-        match (overlaps, self.stale) {
-            (true, 0) if self.had_partition && !self.summary.had_outage => {
-                "The client's side of the partition is large enough for both quorums."
-            }
-            (true, 0) if u64::from(self.summary.reachable) < self.n && !self.summary.had_outage => {
-                "Enough replicas are left for both quorums, which still overlap."
-            }
-            (true, 0) if self.n > 1 && self.w == self.n => {
-                "The quorums always overlap, but one crash would stop all writes."
-            }
-            (true, 0) if self.n > 1 && self.r == self.n => {
-                "The quorums always overlap, but one crash would stop all reads."
-            }
-            (true, 0) => "R + W > N, so the quorums always overlap.",
-            (true, _) if self.missed > 0 => "The quorums overlap, but a lost disk undoes that.",
-            (true, _) => "One read can see an unfinished write that the next one misses.",
-            (false, 1..) => "R + W ≤ N, so the quorums can miss each other.",
-            (false, 0) => match self.traffic {
-                "two-clients" | "price" | "none" => {
-                    "R + W ≤ N, so one could be if a write were lost or late."
-                }
-                "roaming" | "stale" => {
-                    "That is luck: R + W ≤ N, so the quorums can miss each other."
-                }
-                _ => "R + W ≤ N, so one could be: set Traffic to \u{201c}Roaming client\u{201d}.",
-            },
-        }
-    }
-
-    /// Describes the failures that the change has eliminated, or else the latencies that it has
-    /// changed.
-    fn cost(&self, previous: Option<&Self>) -> String {
-        if let Some(previous) =
-            previous.filter(|previous| previous.failed() > 0 && self.failed() == 0)
-        {
-            return format!(
-                "No request fails, where {} did before.",
-                grouped(previous.failed())
-            );
-        }
-        let pairs = [
-            (&self.reads, previous.map(|previous| &previous.reads)),
-            (&self.writes, previous.map(|previous| &previous.writes)),
-        ];
-        let mut clauses = Vec::new();
-        for (requests, earlier) in pairs {
-            let earlier = earlier
-                .filter(|earlier| earlier.ok > 0)
-                .map(|earlier| earlier.millis);
-            if requests.ok > 0 && earlier != Some(requests.millis) {
-                let millis = grouped(requests.millis);
-                let contrast = instead_of(&millis, earlier.map(grouped));
-                let verb = if clauses.is_empty() { " take" } else { "" };
-                clauses.push(format!("{}s{verb} {millis} ms{contrast}", requests.noun));
-            }
-        }
-        if clauses.is_empty() {
-            return String::new();
-        }
-        capitalised(&clauses.join(", and ")) + "."
-    }
+            _ => " instead of {before reads_failed} and {before writes_failed}",
+        },
+        None => "",
+    };
+    Some(format!("{} fail{contrast}", both.join(" and ")))
 }
 
-fn count_or_none(count: u64) -> String {
-    if count == 0 {
-        "none".to_owned()
+fn unanswered(runs: &Runs) -> Option<String> {
+    let [reads, writes] = [
+        "{reads_unanswered|1: # read|# reads}",
+        "{writes_unanswered|1: # write|# writes}",
+    ];
+    let requests = match ["reads_unanswered", "writes_unanswered"].map(|name| runs.now.has(name)) {
+        [false, false] => return None,
+        [true, false] => reads.to_owned(),
+        [false, true] => writes.to_owned(),
+        [true, true] => format!("{reads} and {writes}"),
+    };
+    Some(format!("the run ends with {requests} unanswered"))
+}
+
+fn stoppage(runs: &Runs) -> Option<String> {
+    let template = match runs.now.text("param.scenario") {
+        "two-clients" | "price" => "one of the clients is left unable to send requests",
+        _ if runs.differs("reads") => {
+            "the client stops after {reads|0: no reads|1: # read|# reads}{instead of reads}"
+        }
+        _ => "the client is left unable to send requests",
+    };
+    runs.now.has("client_stopped").then(|| template.to_owned())
+}
+
+/// The outcome of a run in which every request succeeds, and no read is stale.
+fn success(runs: &Runs) -> &'static str {
+    if !runs.now.has("reads") {
+        "{writes|0: no read or write finishes|1: the write succeeds, but nothing is read\
+         |every write succeeds, but nothing is read}"
+    } else if runs.had("reads_stale") {
+        "no read is stale, where {before reads_stale|1: # was|# were} before"
+    } else if runs.before.is_some_and(has_failures) {
+        "requests no longer fail, and no read is stale"
+    } else if added_verb(runs).is_some() {
+        "every request succeeds, and no read is stale"
+    } else if runs.had("reads") {
+        "still no read is stale"
     } else {
-        grouped(count)
+        "no read is stale"
+    }
+}
+
+fn why_failing(now: &Figures) -> Option<String> {
+    let is_written_back = now.text("param.write_back") == "on";
+    let to_read = match is_written_back && now.number("param.w") > now.number("param.r") {
+        true => "param.w",
+        false => "param.r",
+    };
+    let quorums = [
+        ("reads_failed", "read", to_read),
+        ("writes_failed", "write", "param.w"),
+    ];
+    let failing: Vec<_> = quorums.iter().filter(|(name, ..)| now.has(name)).collect();
+    let needs = match failing[..] {
+        [(_, noun, size)] => format!("a {noun} needs {{{size}|1: # replica|# replicas}}"),
+        _ if now.number(to_read) == now.number("param.w") => {
+            "each needs {param.w|1: # replica|# replicas}".to_owned()
+        }
+        _ => format!("a read needs {{{to_read}|1: # replica|# replicas}} and a write {{param.w}}"),
+    };
+    let sizes = failing.iter().map(|(.., size)| now.number(size));
+    let (least, most) = (sizes.clone().reduce(f64::min)?, sizes.reduce(f64::max)?);
+    Some(if most > now.number("param.n") {
+        needs + ", but there {param.n|1: is|are} only {param.n}"
+    } else if least > now.number("reachable_min") {
+        needs + ", but at worst {reachable_min|0: none|only #} can be reached"
+    } else {
+        "a request fails unless its quorum replies within {param.timeout}, and is not retried"
+            .into()
+    })
+}
+
+/// What the sizes of the quorums have to do with the stale reads, or with their absence.
+fn why_stale(runs: &Runs) -> Option<&'static str> {
+    let now = runs.now;
+    let [n, r, w] = ["param.n", "param.r", "param.w"].map(|name| now.number(name));
+    let is_resized = ["param.n", "param.r", "param.w"]
+        .iter()
+        .any(|name| runs.differs(name));
+    let reachable = now.number("reachable_min");
+    Some(match (r + w > n, now.has("reads_stale")) {
+        // Only a lost disk lets overlapping quorums miss a write, and the figures do not show one.
+        (true, true) if now.has("stale_reads") => return None,
+        (true, true) => "one read can see an unfinished write that the next one misses",
+        (false, true) => "R + W ≤ N, so the quorums can miss each other",
+        _ if !now.has("reads") || r.max(w) > reachable => return None,
+        _ if runs.differs("reachable_min") && reachable < n && !is_resized => {
+            "{reachable_min|1: # replica is|# replicas are} enough for both quorums"
+        }
+        _ if runs.before.is_some() && !is_resized => return None,
+        (false, false) => "R + W ≤ N, so one could be if a write were lost or late",
+        _ if n > 1.0 && w == n => "the quorums always overlap, but one crash would stop all writes",
+        _ if n > 1.0 && r == n => "the quorums always overlap, but one crash would stop all reads",
+        _ => "R + W > N, so the quorums always overlap",
+    })
+}
+
+fn repairs(runs: &Runs) -> Option<String> {
+    let is_news = |name| runs.now.has(name) && runs.differs(name);
+    let template = if is_news("repairs") {
+        "read repair sends {repairs|1: # update|# updates}"
+    } else if is_news("hints_delivered") {
+        "hinted handoff delivers {hints_delivered|1: # missed write|# missed writes}"
+    } else {
+        return None;
+    };
+    Some(template.to_owned())
+}
+
+/// The mean latencies that the change has affected.
+fn latency(runs: &Runs) -> Option<String> {
+    let time = |name: &str, count: &str| {
+        let millis = |figures: &Figures| figures.number(name).round();
+        let earlier = runs.before.filter(|before| before.has(count));
+        let contrast = earlier.map_or_else(String::new, |_| format!("{{instead of {name}:0}}"));
+        let is_news = runs.now.has(count) && earlier.map(millis) != Some(millis(runs.now));
+        is_news.then(|| format!("{{{name}:0}}{contrast}"))
+    };
+    match (time("read_ms", "reads_ok"), time("write_ms", "writes_ok")) {
+        (Some(read), Some(write)) => Some(format!("reads take {read}, and writes {write}")),
+        (Some(read), None) => Some(format!("reads take {read}")),
+        (None, Some(write)) => Some(format!("writes take {write}")),
+        (None, None) => None,
     }
 }
 

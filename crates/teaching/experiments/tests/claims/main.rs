@@ -13,6 +13,7 @@
 mod check;
 mod draw;
 mod oracles;
+mod replication;
 mod trace;
 
 macro_rules! test_each {

@@ -1,5 +1,11 @@
 //! Works out a run's figures again from its trace, with one module for each topic.
 
+mod bully;
+mod cluster;
+mod gossip;
+mod quorum;
+mod sharding;
+
 use std::collections::BTreeMap;
 
 use faultline_systems::{Lab, MetricValue};
@@ -34,11 +40,11 @@ impl Facts {
 pub fn facts(trace: &Trace, lab: &Lab) -> Facts {
     let mut facts = Facts::default();
     facts.add("messages_sent", trace.of_kind("sent").count());
-    #[expect(
-        clippy::match_single_binding,
-        reason = "TEMPORARY: each topic adds its arm"
-    )]
     match lab.info().name {
+        "sharding" => sharding::add(trace, &mut facts),
+        "quorum" => quorum::add(trace, &mut facts),
+        "gossip" => gossip::add(trace, &mut facts),
+        "bully" => bully::add(trace, &mut facts),
         _ => replayed(lab, &mut facts),
     }
     facts

@@ -150,6 +150,7 @@ impl Change {
 /// A value as its control shows it.
 pub fn value_label(spec: &ParamSpec, value: Value) -> String {
     let digits = match value {
+        _ if value::word_for(spec, value).is_some() => return value::value_text(spec, value),
         Value::Choice(_) | Value::Bool(_) => return value::value_text(spec, value),
         Value::Int(count @ 0..) => grouped(count.unsigned_abs()),
         _ => value::number_text(value),

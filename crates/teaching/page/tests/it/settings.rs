@@ -123,6 +123,17 @@ fn a_fork_is_named_after_what_was_changed_in_it() {
 }
 
 #[test]
+fn a_zero_that_means_for_ever_says_so_and_can_be_typed_back() {
+    let mut tab = Tab::paused("#/gossip");
+    let reading = |tab: &Tab| {
+        let setting = tab.setting("hot_rounds", Panes::All);
+        faultline_page::settings::value_label(setting.key.spec(), setting.value)
+    };
+    assert_eq!(reading(tab.adjust("hot_rounds", "2")), "2");
+    assert_eq!(reading(tab.adjust("hot_rounds", "for ever")), "for ever");
+}
+
+#[test]
 fn the_stage_switches_to_the_run_that_a_change_affects() {
     let mut tab = Tab::paused("#/10-breaker");
     let followed = |tab: &Tab| tab.state.stage_view().followed(tab.session());

@@ -17,6 +17,10 @@ const MIN_PANEL_HEIGHT: f32 = 7.8;
 const MAX_PANEL_HEIGHT: f32 = 12.4;
 /// A smaller ring than this, in units, has the cluster beside it if the canvas is wide enough.
 const CLUSTER_INSIDE_MIN_RING_SIZE: f32 = 22.0;
+/// The least radius of a node that has room for its letter, and the greatest of a node in a crowd,
+/// in units.
+const LETTER_MIN_RADIUS: f32 = 0.7;
+const CROWD_MAX_RADIUS: f32 = 1.6;
 
 pub fn paint(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     if pen.shows(RULE) && !pen.shows(TRAFFIC) && rule::paint(shards, cluster, pen) {
@@ -326,8 +330,16 @@ fn compact_cluster(cluster: &Topology, area: Rect, pen: &mut Pen) {
             on_circle.y * down.min(across * 1.3),
         )
     };
-    let centers: Vec<Point> = (0..count).map(center_of).collect();
     let mut unlabelled = cluster.clone();
+    let is_crowded = radius < unit * LETTER_MIN_RADIUS;
+    let (centers, radius) = match is_crowded.then(|| crowd(count, area, unit)).flatten() {
+        Some(crowd) => {
+            // The client's links would run through the other nodes.
+            unlabelled.links.clear();
+            crowd
+        }
+        None => ((0..count).map(center_of).collect(), radius),
+    };
     let mut loads = Vec::new();
     for (node, at) in unlabelled.nodes.iter_mut().zip(&centers) {
         let state = std::mem::take(&mut node.state);
@@ -339,7 +351,7 @@ fn compact_cluster(cluster: &Topology, area: Rect, pen: &mut Pen) {
         node.caption = Label::default();
         if !load.is_empty() && radius >= unit * 1.25 && style.width(&load) <= radius * 1.95 {
             loads.push((std::mem::take(&mut node.label), load, *at, style));
-        } else if node.kind == NodeKind::Client || radius < unit * 0.7 {
+        } else if node.kind == NodeKind::Client || radius < unit * LETTER_MIN_RADIUS {
             node.label = Label::default();
         }
     }
@@ -357,4 +369,31 @@ fn compact_cluster(cluster: &Topology, area: Rect, pen: &mut Pen) {
         pen.text(&name, at.moved(0.0, -strong.size * 0.5), strong);
         pen.text(&load, at.moved(0.0, style.size * 0.5), style);
     }
+}
+
+/// The centres and the radius of nodes that fill an ellipse in rows, for when a circle of them would
+/// leave no room for their letters. None if rows leave none either.
+fn crowd(count: usize, area: Rect, unit: f32) -> Option<(Vec<Point>, f32)> {
+    let places = |radius: f32| {
+        let pitch = radius * 2.15;
+        let (across, down) = (area.width / 2.0 - radius, area.height / 2.0 - radius);
+        let grid = (-5..=5i8).flat_map(|row| (-8..=8i8).map(move |column| (row, column)));
+        let offsets = grid.map(|(row, column)| {
+            let indent = f32::from(row.rem_euclid(2)) / 2.0;
+            (
+                (f32::from(column) + indent) * pitch,
+                f32::from(row) * pitch * 0.87,
+            )
+        });
+        let fits = |(x, y): &(f32, f32)| {
+            let (x, y) = (x / across, y / down);
+            across.min(down) > 0.0 && x * x + y * y <= 1.0
+        };
+        let inside = offsets.filter(fits).take(count);
+        let centers: Vec<Point> = inside.map(|(x, y)| area.center().moved(x, y)).collect();
+        (centers.len() == count).then_some((centers, radius))
+    };
+    let step = (CROWD_MAX_RADIUS - LETTER_MIN_RADIUS) / 18.0;
+    let radii = (0..=18u8).map(|steps| LETTER_MIN_RADIUS + step * f32::from(steps));
+    radii.rev().find_map(|radius| places(radius * unit))
 }

@@ -9,7 +9,7 @@ use faultline_view::picture::{Block, Picture, chart, column, either, figure, wit
 use super::super::hashing::Strategy;
 use super::super::placement::{EQUAL_WEIGHTS, StoreId};
 use super::super::totals::{Move, Totals};
-use super::{MOVED_TONE, STAYED_TONE, ViewData, tone};
+use super::{MOVED_TONE, STAYED_TONE, ViewData, max_over_mean, tone};
 
 const LOAD_TITLE: &str = "Keys on each node";
 /// Piles lower than this, in multiples of the font size, drop their heading to make room.
@@ -28,23 +28,51 @@ impl ViewData<'_> {
             let plot = Chart::new(nodes, axis.clone()).bars(bars);
             plot.level(self.mean_label(), 1.0)
         });
+        let headline = self.totals_headline(&totals);
         let Some(last_move) = &totals.last_move else {
-            return (self.headline(), Picture::new(loads));
+            return (headline, Picture::new(loads));
         };
-        let balance = format!(
-            "fullest node: {:.2} × {}",
-            totals.fullest_over_mean,
-            totals.baseline_name()
-        );
-        let is_uneven = self.run.system.imbalance().is_some();
-        let headline = figure(format!("{:.1}%", last_move.percent))
-            .tone(MOVED_TONE)
-            .and(format!("of the {} moved\n", totals.noun()))
-            .and(balance)
-            .tone(if is_uneven { Tone::Bad } else { Tone::Muted });
-        let moves = chart(moves_by_strategy(&totals, last_move));
+        let moves = chart(moves_by_strategy(self.keys.strategy, last_move));
         let charts = column([moves.high(0.1), loads.high(1.0)]).gap(0.5);
         (headline, Picture::new(charts))
+    }
+
+    /// The keys that cannot be read or, if there are none, the share that the last change moves.
+    fn totals_headline(&self, totals: &Totals) -> Block {
+        let harm = |count: u64, words: &str| {
+            let all = grouped(self.keys.count().into());
+            let count = figure(grouped(count)).tone(Tone::Bad);
+            count.and(format!("of {all} keys\n{words}"))
+        };
+        let last_move = match (totals.lost, totals.unreachable, &totals.last_move) {
+            (0, 0, Some(last_move)) => last_move,
+            (0, 0, None) => return self.headline(),
+            (0, unreachable, _) => return harm(unreachable, "cannot be reached"),
+            (lost, ..) => return harm(lost, "lost"),
+        };
+        let noun = match totals.replication {
+            1 => "keys",
+            _ => "copies",
+        };
+        let share = figure(format!("{:.1}%", last_move.percent))
+            .tone(MOVED_TONE)
+            .and(format!("of the {noun} move\n"));
+        if totals.awaited > 0 {
+            let awaited = format!("{} still to arrive", grouped(totals.awaited));
+            return share.and(awaited).tone(Tone::Bad);
+        }
+        let baseline = if totals.is_weighted {
+            "the average"
+        } else {
+            "its fair share"
+        };
+        let is_uneven = self.run.system.imbalance().is_some();
+        share
+            .and(format!(
+                "fullest node: {:.2} × {baseline}",
+                max_over_mean(self.run)
+            ))
+            .tone(if is_uneven { Tone::Bad } else { Tone::Muted })
     }
 
     /// Each node's keys against an equal share.
@@ -128,20 +156,17 @@ impl ViewData<'_> {
 }
 
 /// The share that the change moves, beside the shares that other strategies would move.
-fn moves_by_strategy(totals: &Totals, last_move: &Move) -> Chart {
+fn moves_by_strategy(strategy: Option<Strategy>, last_move: &Move) -> Chart {
     let others = last_move.alternatives.iter();
     let mut rows: Vec<_> = others
         .map(|other| (Some(other.strategy), other.percent, Tone::Ink))
         .collect();
     // The ring stays above modulo hashing, whichever is in use.
-    let position = match totals.strategy {
+    let position = match strategy {
         Some(Strategy::Modulo) => rows.len(),
         _ => 0,
     };
-    rows.insert(
-        position,
-        (totals.strategy, last_move.planned_percent, MOVED_TONE),
-    );
+    rows.insert(position, (strategy, last_move.percent, MOVED_TONE));
     let mut plot = Chart::new(
         Axis::new("", "%").between(0.0, 100.0),
         Axis::new("Share that each strategy moves", ""),

@@ -2,10 +2,11 @@
 
 use faultline_runtime::testing::play;
 use faultline_view::display::{DisplayList, Geometry, Size};
+use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
 use faultline_view::{View, comparison, legibility};
 
-use super::{BOXES_MAX, Sharding};
+use super::{BOXES_MAX, STAYED_TONE, Sharding, StoreId, tone};
 
 /// One of two panes on a phone, on a projector and on a laptop.
 const PANES: [Size; 3] = [
@@ -63,4 +64,18 @@ fn the_piles_fill_two_panes_with_any_number_of_nodes_and_keys() {
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn every_node_of_a_full_cluster_has_its_letter_on_a_phone_and_none_is_grey() {
+    let view = play::<Sharding>("nodes=25 lookups_per_s=0", "", "5s", 1).view();
+    let mut list = DisplayList::new();
+    mechanism::paint(&view, Size::new(358.0, 340.0), &Focus::default(), &mut list);
+    for node in StoreId::all() {
+        let name = node.to_string();
+        assert!(list.texts().any(|text| *text == *name), "node {name}");
+        assert_ne!(tone(node), STAYED_TONE);
+    }
+    let description = view.mechanism.describe().join(" ");
+    assert!(description.contains("Nodes hold "), "{description}");
 }

@@ -1,3 +1,5 @@
+use faultline_systems::text::grouped;
+
 use super::*;
 use crate::testing::{Trial, on_most_seeds};
 
@@ -5,11 +7,16 @@ fn summaries(trial: &Trial) -> [Summary; 2] {
     [trial.before(), trial.after()].map(Summary::of)
 }
 
+/// A count in the runs before and after the change.
+fn counts(trial: &Trial, name: &str) -> [u64; 2] {
+    [trial.before(), trial.after()].map(|lab| Figures::of(lab, Time::ZERO).number(name) as u64)
+}
+
 /// How many times as many rounds the second run took; not a number unless both finished.
 fn slowdown(trial: &Trial) -> f64 {
-    let [before, after] = summaries(trial);
-    if before.is_finished && after.is_finished {
-        after.rounds as f64 / before.rounds as f64
+    let [before, after] = counts(trial, "spread_rounds");
+    if counts(trial, "finished") == [1; 2] {
+        after as f64 / before as f64
     } else {
         f64::NAN
     }
@@ -18,8 +25,7 @@ fn slowdown(trial: &Trial) -> f64 {
 #[track_caller]
 fn assert_compares_rounds(trial: &Trial) {
     let [before, after] = summaries(trial);
-    let old = before.rounds;
-    let new = after.rounds;
+    let [old, new] = counts(trial, "spread_rounds");
     let effect = format!("reaches everyone in {new} rounds instead of {old}.");
     let [old_cost, new_cost] = [before.messages, after.messages].map(grouped);
     let cost = format!("Including replies, that takes {new_cost} messages instead of {old_cost}.");
@@ -87,8 +93,9 @@ fn a_short_rumour_is_cheaper_but_misses_some_nodes() {
         let [before, after] = summaries(trial);
         after.progress == Progress::DiedOut && after.messages < before.messages
     });
-    let informed = Summary::of(trial.after()).informed;
-    let effect = format!("dies out after reaching {informed} of 100 nodes instead of all of them");
+    let [_, informed] = counts(&trial, "informed");
+    let effect =
+        format!("dies out with the update on {informed} of 100 nodes instead of all of them");
     assert!(trial.sentence.contains(&effect));
     assert!(
         trial
@@ -111,17 +118,17 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             pair,
             wide,
-            "as before. Each node already contacts all the others",
+            "because each node already contacts all the others",
         ),
         (
             pair,
             Changes::params(&[("period", "50ms")]),
-            "Those rounds last",
+            "The spread lasts",
         ),
         (
             Changes::NONE,
             Changes::params(&[("period", "60s")]),
-            "update on 1 of 100 nodes",
+            "update on only 1 of 100 nodes",
         ),
         (
             Changes::NONE,
@@ -136,7 +143,7 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::commands(&[(950, "crash 1")]),
-            "the update is lost",
+            "no live node is left with the update",
         ),
         (
             Changes::NONE,
@@ -146,7 +153,12 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             SHORT_RUMOURS,
             Changes::params(&[("hot_rounds", "0")]),
-            "where before it missed",
+            "where before it was left on",
+        ),
+        (
+            Changes::NONE,
+            Changes::commands(&[(20_000, "crash 7")]),
+            "the update has already spread",
         ),
     ] {
         let sentence = Trial::new("gossip", baseline, change, None).sentence;

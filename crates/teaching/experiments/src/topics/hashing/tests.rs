@@ -1,5 +1,6 @@
 //! The first experiments with hashing.
 
+use faultline_systems::sharding::totals::Move;
 use faultline_view::picture::says;
 
 use super::*;
@@ -9,6 +10,10 @@ const SYSTEM: &str = "sharding";
 
 fn totals(lab: &Lab) -> Totals {
     Totals::of(lab.scene())
+}
+
+fn figure(lab: &Lab, name: &str) -> f64 {
+    Figures::of(lab, Time::ZERO).number(name)
 }
 
 fn last_move(lab: &Lab) -> Move {
@@ -35,7 +40,9 @@ fn the_ring_moves_one_key_in_n_plus_one_and_modulo_all_the_others() {
             let moved = last_move(trial.after());
             let is_in_view = |share| {
                 let charts = trial.view.stage.charts();
-                charts.iter().any(|chart| chart.says(&percent(share)))
+                charts
+                    .iter()
+                    .any(|chart| chart.says(&format!("{share:.1}%")))
             };
             is_textbook(trial.before(), 3.0)
                 && is_textbook(trial.after(), nodes)
@@ -47,13 +54,13 @@ fn the_ring_moves_one_key_in_n_plus_one_and_modulo_all_the_others() {
         &ten,
         "With 10 nodes, 9.2% of the keys move instead of 24.6%, all to node K. Modulo hashing \
          would move 90.8%.",
-        "9.2% of the keys moved was 24.6% with 3 nodes fullest node: 1.17 × its fair share",
+        "9.2% of the keys move was 24.6% with 3 nodes fullest node: 1.17 × its fair share",
     );
     assert_sentence_and_headline(
         &many,
         "With 25 nodes, 3.9% of the keys move instead of 24.6%, all to node Z. Modulo hashing \
          would move 96.5%.",
-        "3.9% of the keys moved was 24.6% with 3 nodes fullest node: 1.43 × its fair share",
+        "3.9% of the keys move was 24.6% with 3 nodes fullest node: 1.43 × its fair share",
     );
 }
 
@@ -67,21 +74,21 @@ fn modulo_hashing_moves_keys_between_the_old_nodes() {
         &trial,
         "With modulo hashing, 74.6% of the keys move instead of 24.6%. The fullest node has 1.05 \
          times its fair share instead of 1.12.",
-        "74.6% of the keys moved was 24.6% with a hash ring fullest node: 1.05 × its fair share",
+        "74.6% of the keys move was 24.6% with a hash ring fullest node: 1.05 × its fair share",
     );
 }
 
 #[test]
 fn virtual_nodes_bring_the_fullest_node_near_its_fair_share() {
     let trial = on_most_seeds(SYSTEM, Changes::NONE, ONE_POINT, |trial| {
-        totals(trial.before()).fullest_over_mean < 1.2
-            && totals(trial.after()).fullest_over_mean > 2.0
+        figure(trial.before(), "load_max_over_mean") < 1.2
+            && figure(trial.after(), "load_max_over_mean") > 2.0
     });
     assert_sentence_and_headline(
         &trial,
         "With 1 virtual node each, the fullest node has 2.11 times its fair share: 527 keys \
          instead of 281. Clients store 4 points instead of 400, and 52.7% of the keys move.",
-        "52.7% of the keys moved was 24.6% before fullest node: 2.11 × its fair share",
+        "52.7% of the keys move was 24.6% before fullest node: 2.11 × its fair share",
     );
     assert!(says(&trial.view, "Fair share"));
 }
@@ -90,21 +97,20 @@ fn virtual_nodes_bring_the_fullest_node_near_its_fair_share() {
 fn on_a_ring_only_the_keys_of_a_node_that_leaves_move() {
     let trial = on_most_seeds(SYSTEM, Changes::NONE, NODE_LEAVES, |trial| {
         last_move(trial.after()).flow == Flow::AllFrom("C".into())
-            && totals(trial.after()).misplaced == 0
+            && figure(trial.after(), "keys_misplaced") == 0.0
     });
     assert_sentence_and_headline(
         &trial,
         "With a node leaving, 39.1% of the keys move instead of 24.6%, all from node C. Modulo \
          hashing would move 67.2%.",
-        "39.1% of the keys moved was 24.6% with a node joining fullest node: 1.10 × its fair share",
+        "39.1% of the keys move was 24.6% with a node joining fullest node: 1.10 × its fair share",
     );
 }
 
 #[test]
 fn replicas_cost_storage() {
     let trial = on_most_seeds(SYSTEM, Changes::NONE, REPLICATED, |trial| {
-        let after = totals(trial.after());
-        (after.stored, after.misplaced) == (3_000, 0)
+        ["copies", "keys_misplaced"].map(|name| figure(trial.after(), name)) == [3_000.0, 0.0]
     });
     let cost = "The nodes store 3,000 copies instead of 1,000.";
     assert!(trial.sentence.ends_with(cost), "{}", trial.sentence);
@@ -121,12 +127,16 @@ fn the_sentence_is_true_at_the_ends_of_the_settings() {
         (none, set(&[("keys", "1")]), "With 1 key, "),
         (none, set(&[("virtual_nodes", "1000")]), "4,000 points"),
         (none, set(&[("strategy", "jump")]), "Modulo hashing would"),
-        (none, set(&[("change", "none")]), "no key changes owner"),
-        (none, set(&[("lookups_per_s", "0")]), "Try another strategy"),
+        (none, set(&[("change", "none")]), "so no key moves"),
+        (none, set(&[("lookups_per_s", "0")]), "no key is looked up"),
         (none, set(&[("transfer_gap", "2ms")]), "The move takes 0."),
-        (none, set(&[("transfer_gap", "100ms")]), "still misplaced"),
+        (none, set(&[("transfer_gap", "100ms")]), "still to arrive"),
         (MODULO, ONE_POINT, "as before. Only a hash ring has virtual"),
-        (NODE_LEAVES, set(&[("nodes", "1")]), "1.00 times"),
+        (
+            NODE_LEAVES,
+            set(&[("nodes", "1")]),
+            "the only node holds every key",
+        ),
         (
             set(&[("nodes", "2")]),
             set(&[("replicas", "4")]),
@@ -135,12 +145,12 @@ fn the_sentence_is_true_at_the_ends_of_the_settings() {
         (
             none,
             Changes::commands(&[(500, "crash A")]),
-            "still misplaced",
+            "keys are left unreachable",
         ),
         (
             Changes::commands(&[(0, "loss 30")]),
             set(&[("transfer", "unacknowledged")]),
-            "keys are lost instead of 0.",
+            "of 1,000 keys are lost",
         ),
     ] {
         let sentence = Trial::new(SYSTEM, baseline, change, None).sentence;
@@ -157,7 +167,7 @@ fn a_node_that_joins_before_the_planned_one_is_not_said_to_change_nothing() {
     let early = Changes::commands(&[(500, "add")]);
     assert_eq!(
         Trial::new(SYSTEM, Changes::NONE, early, None).sentence,
-        "With another node from 0.5 s, 24.6% of the keys move, as before, all to node D. \
+        "When another node joins at 0.5 s, 24.6% of the keys move, all to node D. \
          Modulo hashing would move 74.6%."
     );
 }
@@ -170,4 +180,51 @@ fn the_sentence_says_why_the_only_node_stays() {
         sentence.ends_with("The last node cannot leave."),
         "{sentence}"
     );
+}
+
+#[test]
+fn an_unfinished_move_is_reported_in_full_and_said_to_be_unfinished() {
+    let trial = Trial::new(
+        SYSTEM,
+        Changes::NONE,
+        Changes::params(&[("keys", "100000")]),
+        None,
+    );
+    let start = "With 100,000 keys, 25.6% of the keys must move instead of 24.6%, but the run ends \
+                 with 22,2";
+    assert!(trial.sentence.starts_with(start), "{}", trial.sentence);
+    let headline = trial.headline();
+    assert!(headline.starts_with("25.6% of the keys move was 24.6%"));
+    assert!(headline.ends_with("still to arrive"), "{headline}");
+    assert!(trial.view.stage.charts()[0].says("25.6%"));
+}
+
+#[test]
+fn the_keys_of_a_crashed_node_are_unreachable_unless_they_have_replicas() {
+    let crash = Changes::commands(&[(2_000, "crash B")]);
+    let trial = Trial::new(SYSTEM, Changes::params(&[("change", "none")]), crash, None);
+    let start = "When node B crashes at 2 s, 279 of 1,000 keys are left unreachable";
+    assert!(trial.sentence.starts_with(start), "{}", trial.sentence);
+    assert!(
+        trial
+            .headline()
+            .starts_with("279 of 1,000 keys cannot be reached")
+    );
+    let replicated = Changes::params(&[("change", "none"), ("replicas", "2")]);
+    assert_eq!(
+        Trial::new(SYSTEM, replicated, crash, None).sentence,
+        "When node B crashes at 2 s, every key can still be reached."
+    );
+}
+
+#[test]
+fn a_node_that_joins_during_a_move_is_credited_only_with_its_own_keys() {
+    let trial = Trial::new(
+        SYSTEM,
+        Changes::NONE,
+        Changes::commands(&[(1_100, "add")]),
+        None,
+    );
+    let effect = "19.3% of the keys move, all to node E.";
+    assert!(trial.sentence.contains(effect), "{}", trial.sentence);
 }

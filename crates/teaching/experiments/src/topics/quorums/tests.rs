@@ -1,13 +1,33 @@
 use super::*;
 use crate::testing::{Trial, on_most_seeds};
 
-fn stores(trial: &Trial) -> [Store; 2] {
-    [trial.before(), trial.after()].map(Store::of)
+/// A figure in the runs before and after the change.
+fn figure(trial: &Trial, name: &str) -> [f64; 2] {
+    [trial.before(), trial.after()].map(|lab| Figures::of(lab, Time::ZERO).number(name))
+}
+
+fn falls(trial: &Trial, name: &str) -> bool {
+    let [before, after] = figure(trial, name);
+    after < before
+}
+
+fn rises(trial: &Trial, name: &str) -> bool {
+    let [before, after] = figure(trial, name);
+    after > before
+}
+
+fn turns_stale(trial: &Trial) -> bool {
+    figure(trial, "reads_stale")[0] == 0.0 && rises(trial, "reads_stale")
+}
+
+/// Whether any reads fail after the change, and whether any writes do.
+fn failing(trial: &Trial) -> [bool; 2] {
+    ["reads_failed", "writes_failed"].map(|name| figure(trial, name)[1] > 0.0)
 }
 
 #[track_caller]
 fn assert_counts_stale_reads(trial: &Trial) {
-    let stale = Store::of(trial.after()).stale;
+    let [_, stale] = figure(trial, "reads_stale");
     let sentence = &trial.sentence;
     let headline = trial.headline();
     assert!(
@@ -33,19 +53,16 @@ fn quorums_of_one_give_stale_reads_and_faster_replies() {
         Changes::params(&[("n", "9"), ("r", "5"), ("w", "5")]),
     ] {
         let trial = on_most_seeds("quorum", baseline, QUORUMS_OF_ONE, |trial| {
-            let [before, after] = stores(trial);
-            (before.stale, after.failed()) == (0, 0)
-                && after.stale > 0
-                && after.reads.millis < before.reads.millis
-                && after.writes.millis < before.writes.millis
+            turns_stale(trial)
+                && failing(trial) == [false; 2]
+                && falls(trial, "read_ms")
+                && falls(trial, "write_ms")
         });
         assert_counts_stale_reads(&trial);
-        let [old, new] = stores(&trial).map(|store| store.reads.millis);
-        assert!(
-            trial
-                .sentence
-                .contains(&format!("Reads take {new} ms instead of {old}, and writes"))
-        );
+        let [old, new] = figure(&trial, "read_ms").map(f64::round);
+        assert!(trial.sentence.contains(&format!(
+            "Reads take {new} ms instead of {old} ms, and writes"
+        )));
     }
 }
 
@@ -58,10 +75,7 @@ fn some_reads_are_stale_at_a_sum_of_n_and_none_at_one_more() {
         (Changes::NONE, Changes::params(&[("n", "5")])),
         (majorities, Changes::params(&[("w", "4")])),
     ] {
-        let trial = on_most_seeds("quorum", baseline, change, |trial| {
-            let [before, after] = stores(trial);
-            before.stale == 0 && after.stale > 0
-        });
+        let trial = on_most_seeds("quorum", baseline, change, turns_stale);
         assert_counts_stale_reads(&trial);
     }
     let trial = Trial::new("quorum", SUM_OF_N, Changes::params(&[("r", "3")]), None);
@@ -80,18 +94,16 @@ fn some_reads_are_stale_at_a_sum_of_n_and_none_at_one_more() {
 #[test]
 fn smaller_quorums_give_more_stale_reads() {
     on_most_seeds("quorum", SUM_OF_N, QUORUMS_OF_ONE, |trial| {
-        let [before, after] = stores(trial);
-        after.stale > before.stale
+        rises(trial, "reads_stale")
     });
 }
 
 #[test]
 fn writing_to_all_replicas_makes_reads_faster_and_writes_slower() {
     let trial = on_most_seeds("quorum", Changes::NONE, WRITE_TO_ALL, |trial| {
-        let [before, after] = stores(trial);
-        after.stale == 0
-            && after.reads.millis < before.reads.millis
-            && after.writes.millis > before.writes.millis
+        figure(trial, "reads_stale")[1] == 0.0
+            && falls(trial, "read_ms")
+            && rises(trial, "write_ms")
     });
     assert!(trial.sentence.contains("still no read is stale"));
 }
@@ -99,22 +111,21 @@ fn writing_to_all_replicas_makes_reads_faster_and_writes_slower() {
 #[test]
 fn writes_and_reads_each_fail_at_their_own_number_of_crashes() {
     for (crashes, fail, expected) in [
-        (1, [false, false], "Enough replicas are left"),
+        (1, [false, false], "3 replicas are enough for both"),
         (
             2,
             [false, true],
-            "writes fail instead of none. Writes must reach 3 of the 4 replicas",
+            "writes fail. A write needs 3 replicas, but at worst only 2 can be reached.",
         ),
         (
             3,
             [true, true],
-            "Writes must reach 3 of the 4 replicas, and reads 2.",
+            "A read needs 2 replicas and a write 3, but at worst only 1 can be reached.",
         ),
     ] {
         let change = Changes::commands(&CRASHES.commands[..crashes]);
         let trial = on_most_seeds("quorum", Changes::NONE, change, |trial| {
-            let after = Store::of(trial.after());
-            [after.reads.failed > 0, after.writes.failed > 0] == fail
+            failing(trial) == fail
         });
         assert!(trial.sentence.contains(expected));
         assert_eq!(trial.headline().starts_with("0 of"), fail == [false; 2]);
@@ -125,19 +136,13 @@ fn writes_and_reads_each_fail_at_their_own_number_of_crashes() {
 #[test]
 fn loss_fails_some_requests_and_nothing_claims_otherwise() {
     let trial = on_most_seeds("quorum", Changes::NONE, LOSS, |trial| {
-        let after = Store::of(trial.after());
-        [after.reads, after.writes]
-            .iter()
-            .all(|requests| requests.failed > 0 && requests.ok > 0)
+        let some_succeed = ["reads_ok", "writes_ok"].map(|name| figure(trial, name)[1] > 0.0);
+        failing(trial) == [true; 2] && some_succeed == [true; 2]
     });
-    let writes = Store::of(trial.after()).writes;
-    let share = writes.share(writes.failed);
-    assert!(
-        trial
-            .sentence
-            .contains(&format!("{share} fail instead of none"))
-    );
-    assert!(trial.sentence.contains("lost messages"));
+    let [failed, writes] = ["writes_failed", "writes"].map(|name| figure(&trial, name)[1]);
+    let share = format!("{failed} of {writes} writes");
+    assert!(trial.sentence.contains(&format!("{share} fail")));
+    assert!(trial.sentence.contains("is not retried"));
     assert!(trial.headline().contains(&format!("{share} failed")));
     let description = trial.view.mechanism.describe().join(" ");
     assert!(
@@ -153,12 +158,12 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::params(&[("n", "1")]),
-            "N is smaller than R and W. Lower R and W to 1, or raise N.",
+            "A read needs 2 replicas and a write 3, but there is only 1.",
         ),
         (
             Changes::NONE,
             Changes::params(&[("n", "2")]),
-            "no write can succeed",
+            "all 27 writes fail",
         ),
         (
             Changes::NONE,
@@ -168,22 +173,22 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::params(&[("r", "9")]),
-            "no read can succeed",
+            "all 27 reads fail",
         ),
         (
             Changes::NONE,
             Changes::params(&[("w", "9")]),
-            "Lower W to 4",
+            "A write needs 9 replicas, but there are only 4.",
         ),
         (
             Changes::NONE,
             Changes::params(&[("timeout", "10ms")]),
-            "before the timeout",
+            "replies within 10 ms",
         ),
         (
             Changes::NONE,
             Changes::params(&[("timeout", "10s")]),
-            "still no read is stale",
+            "because every request gets its quorum in time",
         ),
         (
             Changes::NONE,
@@ -193,17 +198,54 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::commands(&[(0, "loss 100")]),
-            "Writes must reach 3",
+            "at worst none can be reached",
         ),
-        (CRASHES, QUORUMS_OF_ONE, "No request fails, where"),
+        (CRASHES, QUORUMS_OF_ONE, "reads are stale"),
         (
             plain_workload,
             QUORUMS_OF_ONE,
-            "so one could be: set Traffic to",
+            "so one could be if a write were lost or late",
         ),
     ] {
         let sentence = Trial::new("quorum", baseline, change, None).sentence;
         println!("{sentence}");
         assert!(sentence.contains(expected), "{sentence}");
     }
+}
+
+#[test]
+fn the_failure_probability_is_either_measured_or_said_to_be_unused() {
+    let certain = Changes::params(&[("failure_percent", "100")]);
+    assert_eq!(
+        Trial::new("quorum", Changes::NONE, certain, None).sentence,
+        "With a failure probability of 100%, still no read is stale. This makes no difference \
+         here, because replicas fail at random only when Traffic is \u{201c}Random failures\u{201d}."
+    );
+    let random = Changes::params(&[("scenario", "failures")]);
+    let trial = Trial::new("quorum", random, certain, None);
+    assert_eq!(figure(&trial, "reads_ok")[1], 0.0);
+    assert!(
+        trial
+            .sentence
+            .contains("a replica is down for 96% of the run"),
+        "{}",
+        trial.sentence
+    );
+}
+
+#[test]
+fn a_long_timeout_does_not_hide_an_outage() {
+    let outage = Changes::commands(&[(6_000, "crash 4"), (6_000, "crash 3")]);
+    let trial = Trial::new(
+        "quorum",
+        outage,
+        Changes::params(&[("timeout", "10s")]),
+        None,
+    );
+    assert_eq!(failing(&trial), [false; 2]);
+    assert_eq!(
+        trial.sentence,
+        "With a timeout of 10 s, the run ends with 15 writes unanswered."
+    );
+    assert!(trial.headline().starts_with("15 requests got no answer"));
 }

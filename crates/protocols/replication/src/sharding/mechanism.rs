@@ -126,12 +126,9 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
             "{} keys hash to almost the same spot.",
             grouped(keys as u64)
         ),
-        None => {
-            format!("{} {progress}", current_rule(run))
-                .trim_end()
-                .to_owned()
-                + &load_range(run, held)
-        }
+        None => format!("{} {progress}", current_rule(run))
+            .trim_end()
+            .to_owned(),
     };
     let load = |node: &StoreId| (*node, held[node.index()].count_ones(..));
     Mechanism::new(Shards {
@@ -168,24 +165,6 @@ fn current_rule(run: &Scene<Sharding>) -> &'static str {
         (Some(Strategy::Rendezvous), _) => "The node with the highest score owns a key.",
         (Some(Strategy::Jump), _) => "A key jumps to its last bucket.",
         (None, _) => "Your get_node(key) picks the node.",
-    }
-}
-
-/// The range of the loads, as a further sentence, if the nodes are too many to show their own.
-fn load_range(run: &Scene<Sharding>, held: &[KeySet]) -> String {
-    let members = &run.system.nodes().members;
-    let loads = members
-        .iter()
-        .map(|node| held[node.index()].count_ones(..) as u64);
-    match (loads.clone().min(), loads.max()) {
-        (Some(least), Some(most)) if members.len() > LINKED_NODES_MAX as usize => {
-            format!(
-                " Nodes hold {} to {}.",
-                grouped(least),
-                counted(most, "key", "keys")
-            )
-        }
-        _ => String::new(),
     }
 }
 

@@ -108,14 +108,20 @@ impl Topic for Bully {
             return findings;
         }
         if is_split && now.has("leaders_apart") {
-            findings.push(Rank::Detail.says("each side of the partition has its own"));
-        } else if is_split && now.has("false_alarms") {
+            findings.push(Rank::Detail.says("each side of the partition has a leader of its own"));
+        } else if is_split
+            && now.has("false_alarms")
+            && (runs.before.is_none() || runs.differs("false_alarms"))
+        {
             findings.push(Rank::Detail.says(
                 "{false_alarms|1: once|2: twice|on # occasions}, a node takes over because a live, \
                  higher one does not answer in time",
             ));
         }
-        if now.has("successor") {
+        // Amid a split, a quick takeover would read as good news.
+        let is_overshadowed = added_verb(runs).is_none()
+            && now.number("two_leaders_ms") > now.number("leaderless_ms");
+        if now.has("successor") && !is_overshadowed {
             findings.extend(succession(runs));
         } else if findings.is_empty() {
             findings.push(Rank::Effect.says(match now.has("leaderless_ms") {
@@ -123,6 +129,7 @@ impl Topic for Bully {
                     "the cluster spends {leaderless_ms} without a leader{instead of leaderless_ms}"
                 }
                 false if now.has("two_leaders_ms") => "node {leader} leads in the end",
+                false if added_verb(runs).is_some() => "node {leader} stays leader",
                 false => "node {leader} leads throughout",
             }));
         }
@@ -166,10 +173,17 @@ fn harms(runs: &Runs) -> Vec<Finding> {
             true => "{instead of two_leaders_ms}",
             false => "",
         };
+        // The peak may have come before the reader's command.
+        let leaders = match added_verb(runs).is_some() && !runs.differs("leaders_max") {
+            true => "{leaders_max|2: two|several}",
+            false => "{leaders_max|2: two|up to #}",
+        };
+        let ending = match now.number("leaders_max") {
+            2.0 => "{leaders|2:, and still do at the end|}",
+            _ => "{leaders|<2:|2:, and two still do at the end|, and # still do at the end}",
+        };
         harms.push(format!(
-            "{{leaders_max|2: two|up to #}} nodes lead at once, for a total of \
-             {{two_leaders_ms}}{contrast}\
-             {{leaders|<2:|2:, and two still do at the end|, and # still do at the end}}"
+            "{leaders} nodes lead at once, for a total of {{two_leaders_ms}}{contrast}{ending}"
         ));
     }
     let followers = Share {
@@ -178,12 +192,12 @@ fn harms(runs: &Runs) -> Vec<Finding> {
         noun: "running node",
     };
     if !now.has("leaders") {
-        let template = "no node leads when the run ends, after a total of {leaderless_ms} without \
-                        a leader{instead of leaderless_ms}";
+        let template = "the run ends with no leader, and has had none for a total of \
+                        {leaderless_ms}{instead of leaderless_ms}";
         harms.push(template.to_owned());
     } else if now.number("leaders") == 1.0 && now.number("followers") < now.number("nodes_up") {
         harms.push(format!(
-            "when the run ends, only {} {{followers|1: recognises|recognise}} node {{leader}} as leader",
+            "the run ends with only {} recognising node {{leader}} as leader",
             followers.words(runs)
         ));
     }

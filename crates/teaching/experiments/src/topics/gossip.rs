@@ -131,26 +131,22 @@ impl Topic for Gossip {
             "complete" if is_over_already => findings.push(Rank::Effect.says(format!(
                 "{UPDATE} has already spread, and every live node has it at the end"
             ))),
-            "complete" if now.has("finished") => findings.extend(spread(runs)),
-            "complete" => {
-                findings
-                    .push(Rank::Effect.says(format!("every live node has {UPDATE} in the end")));
+            "complete" => findings.extend(spread(runs)),
+            "died-out" if added_verb(runs).is_some() => {
+                findings.push(Rank::Detail.says("the rumour has died out"));
             }
-            "died-out" if !is_over_already && runs.had("finished") => {
-                findings.push(Rank::Detail.says(
-                    "the nodes send {spread_messages|1: # message|# messages}, where reaching \
+            "died-out" if was_complete(runs) => findings.push(Rank::Detail.says(
+                "the nodes send {spread_messages|1: # message|# messages}, where reaching \
                  everyone took {before spread_messages}",
-                ))
-            }
-            "spreading" if !is_over_already && runs.had("finished") => {
-                findings.push(Rank::Detail.says(
-                    "before, it reached everyone in {before spread_rounds|1: # round|# rounds}",
-                ))
-            }
+            )),
+            "spreading" if !is_over_already && was_complete(runs) => findings.push(
+                Rank::Detail
+                    .says("before, the spread took {before spread_rounds|1: # round|# rounds}"),
+            ),
             _ => {}
         }
         if runs.differs("param.timeout") && runs.differs("timeouts") {
-            findings.push(Rank::Effect.says(
+            findings.push(Rank::Detail.says(
                 "{timeouts|0: no exchange times|1: # exchange times|# exchanges time} out\
                  {timeouts|0:, where {before timeouts} did before|{instead of timeouts}}",
             ));
@@ -174,6 +170,11 @@ impl Topic for Gossip {
 
 const UPDATE: &str = "the {updates|1: update|last update}";
 
+fn was_complete(runs: &Runs) -> bool {
+    runs.before
+        .is_some_and(|before| before.text("progress") == "complete")
+}
+
 /// The harm of an update that has not reached every live node.
 fn shortfall(runs: &Runs) -> Option<String> {
     let informed = Share {
@@ -187,8 +188,11 @@ fn shortfall(runs: &Runs) -> Option<String> {
     let share = informed.words(runs) + &informed.contrast(runs);
     match runs.now.text("progress") {
         "lost" => Some(format!("no live node is left with {UPDATE}")),
-        "died-out" => Some(format!("the rumour dies out with {UPDATE} on {share}")),
-        "spreading" => Some(format!("the run ends with {UPDATE} on only {share}")),
+        // It may have died out before the reader's command.
+        "died-out" if added_verb(runs).is_none() => {
+            Some(format!("the rumour dies out with {UPDATE} on {share}"))
+        }
+        "died-out" | "spreading" => Some(format!("the run ends with {UPDATE} on only {share}")),
         _ => None,
     }
 }
@@ -196,7 +200,7 @@ fn shortfall(runs: &Runs) -> Option<String> {
 /// The rounds and the messages that it has taken to reach everyone.
 fn spread(runs: &Runs) -> Vec<Finding> {
     let now = runs.now;
-    let is_comparable = runs.had("finished");
+    let is_comparable = was_complete(runs);
     let contrast = |name: &str| match is_comparable {
         true => format!("{{instead of {name}}}"),
         false => String::new(),
@@ -207,7 +211,8 @@ fn spread(runs: &Runs) -> Vec<Finding> {
     };
     let earlier = match runs.before.map(|before| before.text("progress")) {
         Some("spreading" | "died-out") => {
-            ", where before it was left on {before informed} of {before nodes_up} nodes".to_owned()
+            ", where the earlier run ended with it on {before informed} of {before nodes_up}"
+                .to_owned()
         }
         _ => contrast("spread_rounds"),
     };
@@ -219,7 +224,8 @@ fn spread(runs: &Runs) -> Vec<Finding> {
             "the spread lasts {{spread_ms}}{}",
             contrast("spread_ms")
         )));
-    } else if is_comparable
+    } else if now.has("finished")
+        && runs.had("finished")
         && runs.differs("param.mode")
         && now.number("nodes_up") >= TAIL_NODES_MIN
     {

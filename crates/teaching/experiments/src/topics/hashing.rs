@@ -166,11 +166,15 @@ impl Topic for Hashing {
             return findings;
         }
         let is_about_lookups = verb == Some("rate") || runs.differs("param.lookups_per_s");
-        if is_about_lookups && !now.has("lookups_failed") {
-            findings.push(Rank::Effect.says(
-                "{lookups|0: no key is looked up|1: the only lookup finds its key\
-                 |2: both lookups find their key|all # lookups find their key}",
-            ));
+        if is_about_lookups && now.has("lookups") {
+            let lookups = match now.has("lookups_failed") {
+                true => LOOKUPS.clause(runs, "misses its key", "miss their key"),
+                false => "{lookups|1: the only lookup finds its key|2: both lookups find their key\
+                          |all # lookups find their key}"
+                    .to_owned(),
+            };
+            findings.extend(is_harmless.then(|| Rank::Effect.says(lookups)));
+            return findings;
         }
         if verb.is_some() && !is_about_move {
             let reachable = Rank::Effect.says("every key can still be reached");
@@ -185,9 +189,18 @@ impl Topic for Hashing {
             findings.extend(balance(runs));
         }
         // A lookup that overtakes its key is part of any move, so it is no harm by itself.
-        if now.has("lookups_failed") && is_harmless && (is_about_lookups || verb.is_some()) {
+        if now.has("lookups_failed")
+            && is_harmless
+            && verb.is_some()
+            && runs.differs("lookups_failed")
+        {
             let misses = LOOKUPS.clause(runs, "misses its key", "miss their key");
-            findings.push(Rank::Effect.says(misses));
+            findings.push(Rank::Detail.says(misses));
+        }
+        if is_harmless && now.has("keys_misplaced") {
+            findings.push(Rank::Effect.says(
+                "the run ends with {keys_misplaced|1: # old copy|# old copies} still to be deleted",
+            ));
         }
         findings
     }
@@ -233,7 +246,10 @@ fn harms(runs: &Runs, is_about_move: bool) -> Vec<Finding> {
         harms.push(unreachable.clause(runs, "is left unreachable", "are left unreachable"));
     }
     if now.has("client_stopped") {
-        harms.push("the client is left unable to look up any key".to_owned());
+        harms.push(match runs.had("client_stopped") {
+            true => "the client is out of action by the end, as before".to_owned(),
+            false => "no key can be looked up any more".to_owned(),
+        });
     }
     let awaited = "{copies_awaited} {replication|1: {copies_awaited|1: key|keys}\
                    |{copies_awaited|1: copy|copies}}";
@@ -305,7 +321,9 @@ fn alternative(runs: &Runs) -> Option<Finding> {
             .is_some_and(|run| run.text("param.strategy") == strategy);
         runs.now.get(name).is_some() && !was_used
     };
-    let template = if runs.differs("param.virtual_nodes") && is_new("ring_percent", "ring") {
+    let template = if added_verb(runs).is_some() && runs.now.text("change_order") != "same" {
+        return None;
+    } else if runs.differs("param.virtual_nodes") && is_new("ring_percent", "ring") {
         "only a hash ring has virtual nodes, and one would move {ring_percent}\
          {instead of ring_percent}"
     } else if is_new("modulo_percent", "modulo") {
@@ -339,6 +357,14 @@ fn storage(runs: &Runs) -> Option<Finding> {
 /// The details of a finished move.
 fn costs(runs: &Runs) -> Vec<Finding> {
     let mut costs = Vec::from_iter(storage(runs).or_else(|| duration(runs)));
+    let is_unacknowledged =
+        runs.differs("param.transfer") && runs.now.text("param.transfer") == "unacknowledged";
+    if is_unacknowledged && runs.now.has("keys_moved") && !runs.now.has("keys_unrecoverable") {
+        costs.push(
+            Rank::Detail
+                .says("no key is lost, although a sender deletes each before it has arrived"),
+        );
+    }
     if costs.is_empty() {
         costs.extend(alternative(runs));
     }

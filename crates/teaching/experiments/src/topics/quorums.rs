@@ -127,7 +127,7 @@ impl Topic for Quorums {
             ));
         }
         let details = match has_failures(now) {
-            true => vec![why_failing(now)],
+            true => vec![why_failing(runs)],
             false => vec![why_stale(runs).map(str::to_owned), repairs(runs)],
         };
         let latency = is_available.then(|| latency(runs));
@@ -226,16 +226,25 @@ fn unanswered(runs: &Runs) -> Option<String> {
         [false, true] => writes.to_owned(),
         [true, true] => format!("{reads} and {writes}"),
     };
-    Some(format!("the run ends with {requests} unanswered"))
+    let contrast = match (runs.had("unanswered"), runs.differs("unanswered")) {
+        (false, _) => "",
+        (true, false) => ", as before",
+        (true, true) => ", instead of {before unanswered|1: # request|# requests}",
+    };
+    Some(format!("the run ends with {requests} unanswered{contrast}"))
 }
 
 fn stoppage(runs: &Runs) -> Option<String> {
-    let template = match runs.now.text("param.scenario") {
-        "two-clients" | "price" => "one of the clients is left unable to send requests",
-        _ if runs.differs("reads") => {
-            "the client stops after {reads|0: no reads|1: # read|# reads}{instead of reads}"
+    let has_fewer = runs
+        .before
+        .is_some_and(|before| before.number("reads") > runs.now.number("reads"));
+    let template = match (runs.had("client_stopped"), has_fewer) {
+        (true, _) => "a client is out of action by the end, as before",
+        (false, true) => {
+            "{reads|0: no read finishes|1: only # read finishes|only # reads finish}, where \
+             {before reads} did before"
         }
-        _ => "the client is left unable to send requests",
+        (false, false) => "a client is out of action by the end",
     };
     runs.now.has("client_stopped").then(|| template.to_owned())
 }
@@ -258,7 +267,8 @@ fn success(runs: &Runs) -> &'static str {
     }
 }
 
-fn why_failing(now: &Figures) -> Option<String> {
+fn why_failing(runs: &Runs) -> Option<String> {
+    let now = runs.now;
     let is_written_back = now.text("param.write_back") == "on";
     let to_read = match is_written_back && now.number("param.w") > now.number("param.r") {
         true => "param.w",
@@ -278,14 +288,26 @@ fn why_failing(now: &Figures) -> Option<String> {
     };
     let sizes = failing.iter().map(|(.., size)| now.number(size));
     let (least, most) = (sizes.clone().reduce(f64::min)?, sizes.reduce(f64::max)?);
-    Some(if most > now.number("param.n") {
-        needs + ", but there {param.n|1: is|are} only {param.n}"
-    } else if least > now.number("reachable_min") {
-        needs + ", but at worst {reachable_min|0: none|only #} can be reached"
+    // An outage that the earlier run had too does not explain what the change has done.
+    let factors = [
+        "reachable_min",
+        "param.n",
+        "param.r",
+        "param.w",
+        "param.write_back",
+    ];
+    let is_new = runs.before.is_none() || factors.iter().any(|name| runs.differs(name));
+    let is_outage = least > now.number("reachable_min");
+    if most > now.number("param.n") {
+        Some(needs + ", but there {param.n|1: is|are} only {param.n}")
+    } else if is_outage && is_new {
+        Some(needs + ", but at worst {reachable_min|0: none|only #} can be reached")
     } else {
-        "a request fails unless its quorum replies within {param.timeout}, and is not retried"
-            .into()
-    })
+        let rule = "a request fails unless its quorum replies within {param.timeout}, and is not \
+                    retried";
+        let is_changed = runs.differs("reads_failed") || runs.differs("writes_failed");
+        (is_new || is_changed).then(|| rule.to_owned())
+    }
 }
 
 /// What the sizes of the quorums have to do with the stale reads, or with their absence.
@@ -303,7 +325,7 @@ fn why_stale(runs: &Runs) -> Option<&'static str> {
         (false, true) => "R + W ≤ N, so the quorums can miss each other",
         _ if !now.has("reads") || r.max(w) > reachable => return None,
         _ if runs.differs("reachable_min") && reachable < n && !is_resized => {
-            "{reachable_min|1: # replica is|# replicas are} enough for both quorums"
+            "the {reachable_min|1: last replica is|remaining # replicas are} enough for both quorums"
         }
         _ if runs.before.is_some() && !is_resized => return None,
         (false, false) => "R + W ≤ N, so one could be if a write were lost or late",

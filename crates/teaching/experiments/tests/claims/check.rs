@@ -136,7 +136,9 @@ impl Checked {
         for (label, expected) in &facts.last_points {
             let charts = view.stage.charts();
             let mut lines = charts.first().into_iter().flat_map(|chart| chart.lines());
-            let line = lines.find(|line| line.label() == label);
+            // A comparison gives a name to a line that had none.
+            let names: [&str; 2] = [label, if label.is_empty() { "This run" } else { label }];
+            let line = lines.find(|line| names.contains(&line.label()));
             let last = line.and_then(|line| Some(line.points().last()?.1));
             if !last.is_some_and(|last| is_near(last, *expected, 0.02)) {
                 faults.push(format!("{label:?} ends at {last:?}, not at {expected}"));

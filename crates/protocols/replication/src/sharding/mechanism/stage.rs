@@ -1,6 +1,6 @@
 //! Arranges the ring, the cluster, the lookup and the controls for a canvas.
 
-use faultline_runtime::text::counted;
+use faultline_runtime::text::{counted, grouped};
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side, TextStyle};
 use faultline_view::{Label, NodeKind, Tone, Topology};
@@ -21,6 +21,8 @@ const CLUSTER_INSIDE_MIN_RING_SIZE: f32 = 22.0;
 /// in units.
 const LETTER_MIN_RADIUS: f32 = 0.7;
 const CROWD_MAX_RADIUS: f32 = 1.6;
+/// On a phone, more nodes than this have no room for their numbers of keys.
+const COUNTED_NODES_MAX: usize = 6;
 
 pub fn paint(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     if pen.shows(RULE) && !pen.shows(TRAFFIC) && rule::paint(shards, cluster, pen) {
@@ -95,6 +97,11 @@ fn paint_portrait(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     if has_points {
         let (rest, row) = notes.split_bottom(unit * TEXT_ROW_HEIGHT);
         points(shards, row, pen);
+        notes = rest;
+    }
+    if has_points && shards.loads.len() > COUNTED_NODES_MAX {
+        let (rest, row) = notes.split_bottom(unit * TEXT_ROW_HEIGHT);
+        load_range(shards, row, pen);
         notes = rest;
     }
     heading(shards, notes, Alignment::Left, pen);
@@ -276,6 +283,19 @@ fn points(shards: &Shards, row: Rect, pen: &mut Pen) {
     let count = |singular, plural| counted(shards.virtual_nodes.into(), singular, plural);
     let long = count("virtual node per node", "virtual nodes per node");
     let short = count("point each", "points each");
+    let style = pen.small(Tone::Ink);
+    pen.text_within(&[&long, &short], row.at(0.0, 0.6), style, row.width);
+}
+
+/// Says how many keys the emptiest and the fullest node have.
+fn load_range(shards: &Shards, row: Rect, pen: &mut Pen) {
+    let loads = shards.loads.iter().map(|(_, keys)| *keys as u64);
+    let least = grouped(loads.clone().min().unwrap_or(0));
+    let most = counted(loads.max().unwrap_or(0), "key", "keys");
+    let (long, short) = (
+        format!("{least} to {most} each"),
+        format!("{least}\u{2013}{most}"),
+    );
     let style = pen.small(Tone::Ink);
     pen.text_within(&[&long, &short], row.at(0.0, 0.6), style, row.width);
 }

@@ -73,9 +73,8 @@ fn every_node_of_a_full_cluster_has_its_letter_on_a_phone_and_none_is_grey() {
     mechanism::paint(&view, Size::new(358.0, 340.0), &Focus::default(), &mut list);
     for node in StoreId::all() {
         let name = node.to_string();
-        assert!(list.texts().any(|text| *text == *name), "node {name}");
+        assert!(list.texts().contains(&name.as_str()), "node {name}");
         assert_ne!(tone(node), STAYED_TONE);
     }
-    let description = view.mechanism.describe().join(" ");
-    assert!(description.contains("Nodes hold "), "{description}");
+    assert!(list.texts().iter().any(|text| text.ends_with(" keys each")));
 }

@@ -52,7 +52,7 @@ fn a_timeout_below_the_round_trip_or_a_partition_gives_several_leaders() {
             SHORT_TIMEOUT,
             "because a live, higher one does not answer in time",
         ),
-        (PARTITION, "two still do at the end. Each side"),
+        (PARTITION, "still do at the end. Each side"),
     ];
     let baselines = [Changes::NONE, CRASH_AND_RETURN];
     for (baseline, (change, reason)) in baselines
@@ -61,7 +61,11 @@ fn a_timeout_below_the_round_trip_or_a_partition_gives_several_leaders() {
     {
         let trial = on_most_seeds("bully", baseline, change, |trial| {
             let [before, after] = summaries(trial);
-            !before.is_split() && after.is_split() && trial.sentence.contains("is violated at")
+            // In a healthy cluster, a short timeout gives only overlaps too brief for a violation.
+            let is_brief = (baseline, change) == (Changes::NONE, SHORT_TIMEOUT);
+            !before.is_split()
+                && after.is_split()
+                && (is_brief || trial.sentence.contains("is violated at"))
         });
         let total = seconds(Summary::of(trial.after()).several);
         let effect = format!("nodes lead at once, for a total of {total}");
@@ -147,11 +151,11 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             CRASH_AND_RETURN,
             Changes::params(&[("latency", "10s")]),
-            "does not answer in time",
+            "up to 5 nodes lead at once",
         ),
         (CRASH_AND_RETURN, all_lost, "up to 5 nodes lead at once"),
         (hasty, LONG_TIMEOUT, "Leaders overlap for"),
-        (pair, both_crash, "no node leads when the run ends"),
+        (pair, both_crash, "the run ends with no leader"),
     ] {
         let sentence = Trial::new("bully", baseline, change, None).sentence;
         println!("{sentence}");

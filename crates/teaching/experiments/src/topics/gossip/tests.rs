@@ -138,7 +138,7 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::commands(&[(0, "loss 100")]),
-            "Before, it reached everyone",
+            "Before, the spread took 13 rounds",
         ),
         (
             Changes::NONE,
@@ -153,7 +153,7 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             SHORT_RUMOURS,
             Changes::params(&[("hot_rounds", "0")]),
-            "where before it was left on",
+            "where the earlier run ended with it on",
         ),
         (
             Changes::NONE,

@@ -128,7 +128,11 @@ fn the_sentence_is_true_at_the_ends_of_the_settings() {
         (none, set(&[("virtual_nodes", "1000")]), "4,000 points"),
         (none, set(&[("strategy", "jump")]), "Modulo hashing would"),
         (none, set(&[("change", "none")]), "so no key moves"),
-        (none, set(&[("lookups_per_s", "0")]), "no key is looked up"),
+        (
+            none,
+            set(&[("lookups_per_s", "0")]),
+            "With no lookups, 24.6% of the keys move, as before",
+        ),
         (none, set(&[("transfer_gap", "2ms")]), "The move takes 0."),
         (none, set(&[("transfer_gap", "100ms")]), "still to arrive"),
         (MODULO, ONE_POINT, "as before. Only a hash ring has virtual"),

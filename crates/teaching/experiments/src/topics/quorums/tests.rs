@@ -144,7 +144,7 @@ fn loss_fails_some_requests_and_nothing_claims_otherwise() {
     assert!(trial.sentence.contains(&format!("{share} fail")));
     assert!(trial.sentence.contains("is not retried"));
     assert!(trial.headline().contains(&format!("{share} failed")));
-    let description = trial.view.mechanism.describe().join(" ");
+    let description = trial.after().view().mechanism.describe().join(" ");
     assert!(
         description.contains("Writes may fail") && !description.contains("are available"),
         "{description}"

@@ -35,7 +35,7 @@ struct Request<'a> {
 
 impl<'a> Request<'a> {
     fn on_reply(&mut self, reply: &'a LogEntry, trace: &Trace) {
-        let [r, w] = ["r", "w"].map(|name| trace.values.int(name) as usize);
+        let [n, r, w] = ["n", "r", "w"].map(|name| trace.values.int(name) as usize);
         let from = peer(reply);
         let answer = if let Some(written) = &self.written {
             self.replies.insert(from, Versioned::default());
@@ -56,7 +56,9 @@ impl<'a> Request<'a> {
             let safe = chosen.filter(|(_, holders)| !is_written_back || holders.len() >= w);
             safe.map(|(value, _)| value.clone())
         };
-        self.outcome = answer.map(|answer| (reply.at, Some(answer)));
+        // A quorum larger than the cluster is given up once every replica has replied.
+        let is_hopeless = self.chosen.is_none() && self.replies.len() == n;
+        self.outcome = (answer.is_some() || is_hopeless).then_some((reply.at, answer));
     }
 
     fn answer_by(&self, time: Time) -> Option<&Versioned> {

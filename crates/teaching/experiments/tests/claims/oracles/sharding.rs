@@ -90,7 +90,12 @@ fn copies(nodes: impl Iterator<Item = Nodes>) -> u32 {
 /// The share of the copies that are in `new` but not in `old`.
 fn gained_percent(old: &[Nodes], new: &[Nodes]) -> f64 {
     let gained = copies(new.iter().zip(old).map(|(new, old)| new & !old));
-    100.0 * f64::from(gained) / f64::from(copies(new.iter().copied()))
+    percent(gained, copies(new.iter().copied()))
+}
+
+/// The system reports its shares to a tenth of a percent.
+fn percent(part: u32, whole: u32) -> f64 {
+    (1_000.0 * f64::from(part) / f64::from(whole)).round() / 10.0
 }
 
 fn key_of(entry: &LogEntry) -> usize {
@@ -225,8 +230,12 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
             (fullest * current.len()) as f64 / f64::from(all),
         );
     }
-    if wrong == 0 {
-        facts.add("keys_misplaced", 0_u32);
+    if owners
+        .iter()
+        .zip(&disks)
+        .all(|(owner, disk)| owner & !disk == 0)
+    {
+        facts.add("keys_misplaced", copies(disks.iter().copied()) - all);
     }
     if let Some(change) = &change {
         add_change(trace, change, (&current, &owners), facts);
@@ -242,7 +251,7 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
                     .zip(&change.owners)
                     .map(|(new, old)| new & !old),
             );
-            facts.add("moved_percent", 100.0 * f64::from(moved) / f64::from(all));
+            facts.add("moved_percent", percent(moved, all));
         }
     }
     add_lookups(trace, facts);

@@ -15,12 +15,12 @@ use faultline_view::svg::{self, escaped};
 use faultline_view::theme::Theme;
 use serde::{Deserialize, Serialize};
 
+use crate::LessonState;
 use crate::keys::Press;
 use crate::panel::Panel;
 use crate::recap;
 use crate::state::Slide;
 use crate::vote::VoteCue;
-use crate::{LessonState, clock};
 pub use stopwatch::Stopwatch;
 
 /// The stage in the speaker view, in pixels.
@@ -271,10 +271,13 @@ impl LessonState {
                 .question()
                 .map_or_else(|| self.heading(), |question| question.title());
         }
-        if let Some(sentence) = self.report_on_run().and_then(|report| report.sentence) {
-            let end = clock::seconds(self.results_end().as_nanos());
-            let period = html::element("small", &format!(" Counted up to {end}."));
-            let words = escaped(&sentence.to_string()) + &period;
+        if let Some(report) = self.report_on_run()
+            && let Some(sentence) = report.sentence
+        {
+            let mut words = escaped(&sentence.to_string());
+            if let Some(scope) = report.scope {
+                words += &html::element("small", &format!(" {scope}"));
+            }
             let step_text = std::mem::replace(&mut now.say, html::element("p", &words));
             if !self.content.is_playground() {
                 now.notes.insert_str(0, &step_text);

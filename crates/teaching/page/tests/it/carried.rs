@@ -8,7 +8,7 @@ use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::state::ViewChoice;
-use faultline_page::{Message, clock, panes};
+use faultline_page::{Message, panes};
 use faultline_run::{MAX_LINK_CHARS, SavedComparison};
 use faultline_session::MAX_END;
 use faultline_sim::Time;
@@ -323,8 +323,8 @@ fn the_speaker_view_has_the_stages_figures_and_sentence() {
         tab.send(Message::ChooseView(ViewChoice::Show(Shown::Result)));
         let cue = tab.state.cue(true);
         assert!(cue.now.say.contains(&escaped(&tab.sentence())));
-        let end = clock::seconds(tab.state.results_end().as_nanos());
-        assert!(cue.now.say.contains(&end));
+        let scope = tab.state.report_on_run().unwrap().scope;
+        assert!(scope.is_none_or(|scope| cue.now.say.contains(&scope)));
         for pane in 0..tab.session().pane_count() {
             let headline = sentences::headline(&tab.state.playback().results(pane)).unwrap();
             let title = html::element("title", &escaped(&headline));

@@ -52,7 +52,6 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<Breaker>()
 };
 
-const OUTAGE: &[(u64, &str)] = &[(2_500, "fail"), (13_000, "recover")];
 /// A retry storm: twenty clients that retry without backoff. Without its first entry, the list
 /// gives the same clients with breakers.
 const STORM: &[(&str, &str)] = &[
@@ -63,14 +62,15 @@ const STORM: &[(&str, &str)] = &[
     ("retries", "3"),
     ("failing", "hang"),
     ("latency", "50ms"),
+    ("outage", "guide"),
 ];
 
+/// The outages are settings, not commands, so that choosing another one replaces them.
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
         // The outage outlasts several reset timeouts, even if each failure takes a whole timeout.
         Scenario {
-            params: &[("latency", "50ms"), ("pause", "500ms")],
-            commands: &[(2_500, "fail"), (18_000, "recover")],
+            params: &[("latency", "50ms"), ("pause", "500ms"), ("outage", "long")],
             ..Scenario::titled("The server fails and recovers")
         },
         Scenario {
@@ -78,18 +78,19 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("A healthy server")
         },
         Scenario {
-            params: &[("latency", "50ms"), ("failing", "hang")],
-            commands: OUTAGE,
+            params: &[
+                ("latency", "50ms"),
+                ("failing", "hang"),
+                ("outage", "guide"),
+            ],
             ..Scenario::titled("The server hangs")
         },
         Scenario {
             params: STORM,
-            commands: OUTAGE,
             ..Scenario::titled("A retry storm without breakers")
         },
         Scenario {
             params: STORM.split_at(1).1,
-            commands: OUTAGE,
             ..Scenario::titled("Breakers end a retry storm")
         },
     ],
@@ -125,6 +126,10 @@ pub struct Breaker {
     /// Times that a breaker opened, and requests that one rejected, while the server was up.
     opened_while_up: u64,
     rejected_while_up: u64,
+    /// The errors that the server returned outside an outage.
+    stray_errors: u64,
+    /// The longest time that a request took to succeed at its first attempt.
+    slowest: Span,
     /// How many breakers were tripped over time. `States` keeps a history for each node, so this
     /// one is stored under node 0.
     tripped: States<Tripped>,
@@ -136,8 +141,8 @@ pub struct Breaker {
     /// When the server last recovered. `failed_at` is when a call last failed after that.
     recovered_at: Option<Time>,
     failed_at: Option<Time>,
-    /// The counts of recoveries and of failed calls at the last observation.
-    last_counts: [u64; 2],
+    /// The counts of recoveries, failed calls and errors at the last observation.
+    last_counts: [u64; 3],
 }
 
 /// A node's state, as the timeline shows it.
@@ -297,6 +302,8 @@ impl System for Breaker {
             timeouts: Count::covering(LONG_SECONDS),
             opened_while_up: 0,
             rejected_while_up: 0,
+            stray_errors: 0,
+            slowest: Span::ZERO,
             tripped,
             last_end: None,
             journal: Journal::default(),
@@ -304,7 +311,7 @@ impl System for Breaker {
             failed_by_user: false,
             recovered_at: None,
             failed_at: None,
-            last_counts: [0; 2],
+            last_counts: [0; 3],
         };
         (system, World::new(settings, clients + 1, network, seed))
     }
@@ -317,12 +324,16 @@ impl System for Breaker {
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let (fails, recovers) = match Settings::read(values).outage {
             Outage::None => return Vec::new(),
-            Outage::Guide => (2, 13),
-            Outage::Short => (5, 8),
+            Outage::Guide => (2_000, 13_000),
+            Outage::Short => (5_000, 8_000),
+            Outage::Long => (2_500, 18_000),
         };
         vec![
-            (Time::from_secs(fails), scripted(ServerCommand::Fail)),
-            (Time::from_secs(recovers), scripted(ServerCommand::Recover)),
+            (Time::from_millis(fails), scripted(ServerCommand::Fail)),
+            (
+                Time::from_millis(recovers),
+                scripted(ServerCommand::Recover),
+            ),
         ]
     }
 
@@ -346,7 +357,10 @@ impl System for Breaker {
                 self.opened_while_up += u64::from(is_up && to == State::Open);
                 self.count_tripped(world);
             }
-            Line::Over { end, .. } => {
+            Line::Over { end, tries, took } => {
+                if end.is_ok() && tries == 1 {
+                    self.slowest = self.slowest.max(took);
+                }
                 self.rejected_while_up += u64::from(is_up && end == End::FastFail);
             }
         }
@@ -373,7 +387,10 @@ impl System for Breaker {
             self.timeouts.record(now, count("timeouts") as u32);
         }
         self.queue_max = self.queue_max.max(server(world).station.waiting());
-        let [recoveries, failed] = ["recoveries", "failed"].map(count);
+        let [recoveries, failed, errors] = ["recoveries", "failed", "errors"].map(count);
+        if role(world, SERVER) == Role::Works {
+            self.stray_errors += errors - self.last_counts[2];
+        }
         if recoveries != self.last_counts[0] {
             self.recovered_at = Some(now);
             self.failed_at = None;
@@ -381,7 +398,7 @@ impl System for Breaker {
         if failed != self.last_counts[1] {
             self.failed_at = self.recovered_at.and(Some(now));
         }
-        self.last_counts = [recoveries, failed];
+        self.last_counts = [recoveries, failed, errors];
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {

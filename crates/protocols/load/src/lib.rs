@@ -20,3 +20,5 @@ pub mod registry;
 pub mod rpc;
 pub mod service;
 pub mod stampede;
+#[doc(hidden)]
+pub mod waiting;

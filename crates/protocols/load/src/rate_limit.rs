@@ -25,13 +25,15 @@ use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{grouped, readable};
-use faultline_runtime::traffic::{Latencies, Percentiles};
+use faultline_runtime::traffic::{Calls, Latencies, Percentiles};
 use faultline_runtime::{
     Interest, Lab, NodeState, Programmable, ReadCommand, Scene, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::{Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
+use crate::recorders::Count;
+use crate::waiting::overdue;
 use history::History;
 use limiter::{Algorithm, Gate};
 use process::{CLIENTS, Key, Line, Message, Node, Response, SERVER, Settings};
@@ -71,6 +73,9 @@ pub static INFO: SystemInfo = SystemInfo {
 /// The text output lists at most this many of the latest decisions.
 const DECISIONS_MAX: usize = 24;
 
+/// Each client's counter of the requests that it sent.
+const SENT_COUNTERS: [&str; 3] = ["client.good.sent", "client.bad.sent", "client.burst.sent"];
+
 /// The measurements and history that a run records for its metrics and views.
 #[derive(Clone)]
 pub struct RateLimit {
@@ -87,6 +92,20 @@ pub struct RateLimit {
 impl RateLimit {
     fn history(&self, client: NodeId) -> &History {
         &self.histories[client.index() - 1]
+    }
+
+    /// A client's requests that have no response, and are not merely in flight.
+    fn unanswered(&self, world: &World<Node>, client: NodeId) -> u64 {
+        let in_flight = |calls: &Calls<()>| calls.open() - overdue(calls, world.now()).count();
+        let in_flight = world.node(client).calls().map_or(0, in_flight);
+        let answered: u32 = self
+            .history(client)
+            .responses
+            .iter()
+            .map(Count::value)
+            .sum();
+        let sent = world.counter(SENT_COUNTERS[client.index() - 1]);
+        sent.saturating_sub(u64::from(answered) + in_flight as u64)
     }
 
     /// The most requests of one client that passed within a tenth of a window's length.
@@ -254,9 +273,11 @@ impl System for RateLimit {
         match *line {
             Line::Answered(Response::TimedOut) => {}
             Line::Answered(response) => {
-                let [passed, rejected] = &mut self.histories[node.index() - 1].responses;
+                let history = &mut self.histories[node.index() - 1];
+                let [passed, rejected] = &mut history.responses;
                 let count = if let Response::Ok(latency) = response {
                     self.latencies.record(world.now(), latency);
+                    history.slowest = history.slowest.max(latency);
                     passed
                 } else {
                     rejected
@@ -329,8 +350,10 @@ impl System for RateLimit {
     }
 
     fn observe(&mut self, world: &World<Node>) {
-        let counters = ["client.good.sent", "client.bad.sent", "client.burst.sent"];
-        for (history, sent) in self.histories.iter_mut().zip(counters) {
+        for (client, sent) in world.ids().skip(1).zip(SENT_COUNTERS) {
+            let unanswered = self.unanswered(world, client);
+            let history = &mut self.histories[client.index() - 1];
+            history.unanswered.record(world.now(), unanswered as u32);
             history
                 .rates
                 .record(world.now(), [world.counter(sent), history.passed]);

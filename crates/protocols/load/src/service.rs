@@ -152,6 +152,12 @@ pub struct Service {
     succeeded: Rates<1>,
     throughputs: Sampled<f64>,
     timeouts: Curve,
+    rejections: Curve,
+    unanswered: Sampled<u64>,
+    /// Requests that the balancer rejected itself, for want of a server.
+    refused_by_balancer: u64,
+    /// The longest time that any response has taken.
+    slowest: Span,
     roster: events::Roster,
     journal: Journal,
 }
@@ -272,6 +278,10 @@ impl Service {
             succeeded: Rates::new(Span::from_secs(1), 1),
             throughputs: Sampled::new(SAMPLE_INTERVAL),
             timeouts: Curve::default(),
+            rejections: Curve::default(),
+            unanswered: Sampled::new(SAMPLE_INTERVAL),
+            refused_by_balancer: 0,
+            slowest: Span::ZERO,
             roster: events::Roster::default(),
             journal: Journal::default(),
         };
@@ -508,6 +518,13 @@ impl System for Service {
             .reply
             .as_ref()
             .is_some_and(|reply| reply.status() == 503);
+        if let Some(reply) = &ended.reply {
+            self.slowest = self.slowest.max(latency);
+            self.refused_by_balancer += u64::from(reply.node < self.settings.first_server());
+        }
+        if is_refused {
+            self.rejections.record(now, self.rejections.max() + 1.0);
+        }
         if ended.by_hand {
             self.by_hand = Some(ended.clone());
         } else if !is_refused {
@@ -572,6 +589,7 @@ impl System for Service {
         let latencies = &self.latencies;
         self.latest.record(now, || latencies.recent(now));
         self.load.record(world);
+        self.unanswered.record(now, || figures::unanswered(world));
         self.succeeded.record(now, [world.counter("requests_ok")]);
         self.throughputs.record(now, || {
             per_second(&self.responses, self.settings.window, now)

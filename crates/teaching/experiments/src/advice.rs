@@ -7,7 +7,7 @@ use faultline_systems::{Lab, ParamKind, ParamSpec, Value};
 
 use crate::cause::setting_phrase;
 use crate::measured::Measured;
-use crate::{Outcome, Summary};
+use crate::{Outcome, Summary, topics};
 
 /// The most events to spend on all the candidates together.
 const EVENTS_MAX: u64 = 400_000;
@@ -80,7 +80,12 @@ impl Advice {
             return None;
         }
         let (words, outcomes) = self.trial.take()?;
-        let [before, after] = outcomes.map(|outcome| outcome.labs()[0].metrics());
+        let topic = topics::of(session.system().name);
+        let [before, after] = outcomes.map(|outcome| {
+            let mut metrics = outcome.labs()[0].metrics();
+            metrics.retain(|(name, _)| topic.is_outcome(name));
+            metrics
+        });
         (before != after).then(|| {
             self.candidates.clear();
             words

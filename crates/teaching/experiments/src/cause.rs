@@ -155,7 +155,8 @@ fn event(topic: &dyn Topic, command: &TimedCommand) -> Option<String> {
     let noun = topic.node_noun();
     let node = |name: &str| {
         let is_word = name.len() > 1 && name.chars().all(|letter| letter.is_ascii_lowercase());
-        format!("{} {name}", if is_word { "the" } else { noun })
+        let title = topic.node_title(name);
+        title.unwrap_or_else(|| format!("{} {name}", if is_word { "the" } else { noun }))
     };
     let at = moment(Time::from_nanos(command.at));
     if let Some(clause) = topic.event(&words) {

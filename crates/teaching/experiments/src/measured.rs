@@ -6,7 +6,7 @@ use faultline_systems::Lab;
 use crate::cause::Cause;
 use crate::template::{Claim, Reference, Side, Template, TemplateError};
 use crate::topics::{self, Runs, Topic};
-use crate::{Figures, Outcome, Question, StepWording};
+use crate::{Figure, Figures, Outcome, Question, StepWording};
 
 /// An experiment: a run, an earlier run, and the period that ends where both do.
 #[derive(Clone, Copy)]
@@ -96,7 +96,12 @@ impl<'a> Measured<'a> {
     /// Whether the change has left every figure of every pane as it was.
     pub fn is_idle(&self) -> bool {
         let mut pairs = self.before.iter().zip(&self.after);
-        self.cause.is_some() && pairs.all(|(old, new)| old.measured().eq(new.measured()))
+        let is_outcome = |figure: &&Figure| self.topic.is_outcome(&figure.name);
+        let is_same = |(old, new): (&Figures, &Figures)| {
+            let earlier = old.measured().filter(is_outcome);
+            earlier.eq(new.measured().filter(is_outcome))
+        };
+        self.cause.is_some() && pairs.all(is_same)
     }
 
     /// The topic's reason why the one setting that was changed has made no difference.

@@ -44,6 +44,11 @@ pub(crate) trait Topic {
         "node"
     }
 
+    /// The words for a node whose name would not do, such as "the greedy user" for `bad`.
+    fn node_title(&self, _name: &str) -> Option<String> {
+        None
+    }
+
     /// Adds whatever the findings need beyond the system's metrics. The reader acted at `since`,
     /// which is zero for a change of setting.
     fn measure(&self, _lab: &Lab, _since: Time, _figures: &mut Figures) {}
@@ -51,6 +56,12 @@ pub(crate) trait Topic {
     /// Everything worth saying of a run. At least one finding must be a harm or an effect.
     fn findings(&self, _runs: &Runs) -> Vec<Finding> {
         Vec::new()
+    }
+
+    /// Whether a figure tells what happened in the run. One that only follows from the settings may
+    /// differ although a change has made no difference.
+    fn is_outcome(&self, _figure: &str) -> bool {
+        true
     }
 
     /// A template for why a parameter has made no difference, if the figures show why. Otherwise

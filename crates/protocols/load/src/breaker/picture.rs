@@ -17,6 +17,7 @@ use super::report::{Measure, Report};
 use super::{Breaker, Role, Tripped, ok_percent};
 use crate::backoff::Backoff;
 use crate::charts::{failure_tone, heaps, if_tall, over_long_time};
+use crate::waiting::overdue;
 
 /// The chart omits the capacity if it is more than this many times the load, since showing it would
 /// flatten the other lines.
@@ -78,6 +79,10 @@ fn single_client_headline(report: &Report) -> Block {
         .and("failed after sending");
     if let Some(waited) = report.waited {
         headline = headline.and(format!(", wasting {}", seconds(waited)));
+    }
+    if report.unanswered > 0 {
+        let unanswered = format!("{} unanswered", grouped(report.unanswered));
+        headline = headline.and(", ").and(unanswered).tone(Tone::Bad);
     }
     match report.rejected_while_up {
         0 => headline,
@@ -150,6 +155,17 @@ fn single_client_charts(run: &Scene<Breaker>) -> Vec<Block> {
         all_marks.extend(marks(&label));
         sentences.push(label + ".");
     }
+    let client = run.node(SHOWN).client().into_iter();
+    let hanging: Vec<Time> = client
+        .flat_map(|client| overdue(&client.calls, run.now()))
+        .collect();
+    if let Some(&oldest) = hanging.first() {
+        let label = format!("{} unanswered", grouped(hanging.len() as u64));
+        let wait = |label: &str| stretch(oldest, run.now(), label, Tone::Hair);
+        by_outcome = by_outcome.lane(&label, vec![wait("")]);
+        all_marks.push(wait(&label));
+        sentences.push(label + ".");
+    }
     let compact = with_outages(run, Axis::new("", "")).lane("", all_marks);
     let by_outcome = with_states(run, by_outcome);
     sentences.extend(by_outcome.describe());
@@ -197,7 +213,7 @@ fn load(run: &Scene<Breaker>, report: &Report) -> Chart {
     )
     .line(line("Succeeded", REQUEST, 0).area())
     .line(line("Sent", RETRY, 1).dashed(Dash::Dashed));
-    let chart = if report.rejected > 0 && report.measure == Measure::FailureRate {
+    let chart = if run.counter("spared") > 0 && report.measure == Measure::FailureRate {
         // In this case the failures that the headline counts are rejections, so plot them too.
         chart.line(line("Rejected", Tone::Bad, 2))
     } else {

@@ -95,6 +95,8 @@ pub enum Outage {
     Guide,
     #[choice("From 5 to 8 s")]
     Short,
+    #[choice("From 2.5 to 18 s")]
+    Long,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]

@@ -1,10 +1,11 @@
-//! A run's result as typed measurements. Internal: it may change in any release.
+//! What a run measured beyond its metrics. Internal: it may change in any release.
 
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::Span;
 
-use super::process::SERVER;
+use super::process::{Node, SERVER};
 use super::{Breaker, Role, failed_attempts, ok_percent};
+use crate::waiting::{Waiting, overdue};
 
 /// The quantity that a run's headline shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,19 +22,20 @@ pub enum Measure {
 #[derive(Clone, Debug)]
 pub struct Report {
     pub measure: Measure,
-    pub has_breaker: bool,
-    /// The server's error rate outside an outage.
-    pub error_percent: f64,
-    /// Attempts that were sent, and those of them that failed.
-    pub sent: u64,
+    /// Attempts that were sent and failed.
     pub failed: u64,
     /// The time spent waiting for attempts that timed out; none if none did.
     pub waited: Option<Span>,
-    /// Attempts that failed fast, and those of them at a time when the server was up.
-    pub rejected: u64,
+    /// Attempts that have neither a response nor a timeout, and are not merely in flight.
+    pub unanswered: u64,
+    pub waiting: Waiting,
+    /// The longest time that a request took to succeed at its first attempt.
+    pub slowest: Span,
+    /// Attempts that failed fast, and times that a breaker opened, while the server was up.
     pub rejected_while_up: u64,
-    pub opened: u64,
     pub opened_while_up: u64,
+    /// The errors that the server returned outside an outage.
+    pub stray_errors: u64,
     pub has_recovered: bool,
     /// The share of finished requests that failed.
     pub failed_percent: f64,
@@ -57,17 +59,22 @@ impl Report {
         } else {
             Measure::FailureRate
         };
+        let calls = || {
+            run.nodes()
+                .iter()
+                .filter_map(Node::client)
+                .map(|client| &client.calls)
+        };
         let timeouts = run.counter("timeouts");
         Self {
             measure,
-            has_breaker: run.config().breaker,
-            error_percent: run.config().error_rate_percent,
-            sent: run.counter("attempts"),
             failed: failed_attempts(run),
             waited: (timeouts > 0).then(|| run.config().timeout * timeouts),
-            rejected: run.counter("spared"),
+            unanswered: calls().flat_map(|calls| overdue(calls, now)).count() as u64,
+            waiting: Waiting::of(calls(), now),
+            slowest: system.slowest,
             rejected_while_up: system.rejected_while_up,
-            opened: run.counter("opened"),
+            stray_errors: system.stray_errors,
             opened_while_up: system.opened_while_up,
             has_recovered: system.recovered_at.is_some(),
             failed_percent: 100.0 - ok_percent(run),

@@ -41,6 +41,10 @@ pub struct History {
     pub burst: Option<Burst>,
     /// The client's 200s and 429s so far.
     pub responses: [Count; 2],
+    /// Its requests that have no response, and are not merely in flight.
+    pub unanswered: Count,
+    /// The longest time that a request took to pass.
+    pub slowest: Span,
     /// Requests sent and passed within a second.
     pub rates: Rates<2>,
 }
@@ -58,6 +62,8 @@ impl History {
             last_passed: Time::ZERO,
             burst: None,
             responses: Default::default(),
+            unanswered: Count::default(),
+            slowest: Span::ZERO,
             rates: Rates::new(Span::from_secs(1), 10),
         }
     }
@@ -104,6 +110,7 @@ impl History {
             + self.level.len() * size_of::<(Time, f64)>()
             + self.decisions.len() * size_of::<(Time, Decision)>()
             + self.responses.iter().map(Count::size_bytes).sum::<usize>()
+            + self.unanswered.size_bytes()
             + self.rates.size_bytes()
     }
 

@@ -13,7 +13,6 @@ use faultline_view::{Label, Tone, View};
 use super::limiter::Algorithm;
 use super::mechanism::{self, PASSED};
 use super::process::{GOOD, Node};
-use super::report::{Report, Tally, demanding_client};
 use super::{RateLimit, client_title, clients, tally};
 use crate::charts::{heaps, if_tall, stacked, with_detail};
 use crate::recorders::SHOWN_SECONDS;
@@ -50,39 +49,43 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
     }
 }
 
-/// The headline: how many of the most demanding user's requests passed, and their peak rate. If any
-/// of the good user's requests were rejected, it reports that instead of the peak.
+/// The bursty user if there is one, and otherwise the greedy user.
+fn demanding_client(run: &Scene<RateLimit>) -> NodeId {
+    NodeId(run.node_count() - 1)
+}
+
+/// The headline: what became of the most demanding user's requests, and their peak rate. If any of
+/// the good user's requests were rejected, it reports that instead of the peak.
 fn headline(run: &Scene<RateLimit>) -> Block {
-    let report = Report::of_scene(run);
-    let Tally {
-        sent,
-        passed,
-        rejected,
-    } = report.demanding;
-    // Leave requests in flight out of `sent`, because they have neither passed nor been rejected
-    // and the headline's counts should add up.
-    let in_flight = match run.node(demanding_client(run)) {
-        Node::Client(client) => client.calls.open() as u64,
-        Node::Server(_) => 0,
+    let client = demanding_client(run);
+    let [_, passed, rejected] = tally(run, &run.name(client));
+    let unanswered = run.system.unanswered(run, client);
+    // Requests in flight are left out of the total, so that the counts add up.
+    let [total, passed, rejected] = [passed + rejected + unanswered, passed, rejected].map(grouped);
+    let counts = |words: String| {
+        let counts = figure(passed.clone()).and(words);
+        let counts = counts.and(format!("{rejected} rejected")).strong();
+        match unanswered {
+            0 => counts,
+            _ => counts
+                .and(", ")
+                .and(format!("{} unanswered", grouped(unanswered)))
+                .tone(Tone::Bad),
+        }
     };
-    let [sent, passed, rejected] = [sent - in_flight, passed, rejected].map(grouped);
-    let brief = figure(passed.clone()).and("passed,\n");
-    let brief = brief.and(format!("{rejected} rejected")).strong();
-    let counts = figure(passed)
-        .and(format!("passed, of the {}'s {sent};\n", report.user))
-        .and(format!("{rejected} rejected"))
-        .strong();
-    let full = if report.good.rejected > 0 {
-        counts
-            .and("; the good user had ")
-            .and(format!("{} rejected", grouped(report.good.rejected)))
+    let user = client_title(client).to_lowercase();
+    let full = counts(format!("passed, of the {user}'s {total};\n"));
+    let [.., good_rejected] = tally(run, &run.name(GOOD));
+    let full = if good_rejected > 0 {
+        full.and("; the good user had ")
+            .and(format!("{} rejected", grouped(good_rejected)))
             .strong()
     } else {
-        let peak = grouped(report.peak);
+        let peak = grouped(run.system.history(client).rates.peak(1));
         let verb = passed_label(run).to_lowercase();
-        counts.and(format!("; at most {peak} {verb} in 1\u{a0}s"))
+        full.and(format!("; at most {peak} {verb} in 1\u{a0}s"))
     };
-    either([full, brief])
+    either([full, counts("passed,\n".to_owned())])
 }
 
 /// The chart's label for admitted requests. For a leaky bucket it is "Accepted", because that
@@ -117,12 +120,16 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
 fn outcomes(run: &Scene<RateLimit>, client: NodeId) -> Block {
     let name = run.name(client);
     let [_, allowed, rejected] = tally(run, &name);
+    let mut counts = vec![
+        (allowed, "passed", PASSED),
+        (rejected, "rejected", Tone::Bad),
+    ];
+    if let unanswered @ 1.. = run.system.unanswered(run, client) {
+        counts.push((unanswered, "unanswered", Tone::Muted));
+    }
     column([
         text(client_title(client)).strong().node(name),
-        heaps(&[
-            (allowed, "passed", PASSED),
-            (rejected, "rejected", Tone::Bad),
-        ]),
+        heaps(&counts),
     ])
     .gap(0.2)
 }
@@ -141,8 +148,13 @@ fn rates(run: &Scene<RateLimit>, client: NodeId) -> Chart {
     let chart = over_time(run, Axis::new(client_title(client), "requests per second"))
         .line(Line::new(passed_label(run), PASSED, line(1)).area())
         .line(Line::new("Sent", SENT, sent).dashed(Dash::Dashed));
+    // A bucket sustains its refill rate, but a window may well pass less.
+    let label = match run.config().algorithm {
+        Algorithm::TokenBucket | Algorithm::LeakyBucket => "Sustained rate",
+        _ => "Rate limit",
+    };
     if refill <= peak * LIMIT_TO_TRAFFIC_MAX {
-        chart.level("Sustained rate", refill)
+        chart.level(label, refill)
     } else {
         chart
     }
@@ -158,6 +170,12 @@ fn running_totals(run: &Scene<RateLimit>) -> Chart {
         let tone = tones[if is_demanding { 2 } else { client.index() - 1 }];
         let label = client_title(client).trim_end_matches(" user");
         chart = chart.line(Line::new(label, tone, passed.line(run.now())).steps());
+    }
+    let client = demanding_client(run);
+    if let unanswered @ 1.. = run.system.unanswered(run, client) {
+        let mut points = run.system.history(client).unanswered.line(run.now());
+        points.push((run.now().as_secs_f64(), unanswered as f64));
+        chart = chart.line(Line::new("Unanswered", Tone::Bad, points).steps());
     }
     let [_, rejected] = &run.system.history(GOOD).responses;
     if rejected.value() == 0 {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use faultline_derive::{Choice, Params, Payload};
 use faultline_runtime::code::Program;
+use faultline_runtime::traffic::Calls;
 use faultline_sim::{Fingerprint, NodeId, Outbox, Process, Span};
 
 use super::client::Client;
@@ -202,6 +203,16 @@ impl Display for Line {
 pub enum Node {
     Server(Server),
     Client(Client),
+}
+
+impl Node {
+    /// A client's open requests.
+    pub fn calls(&self) -> Option<&Calls<()>> {
+        match self {
+            Self::Server(_) => None,
+            Self::Client(client) => Some(&client.calls),
+        }
+    }
 }
 
 impl Process for Node {

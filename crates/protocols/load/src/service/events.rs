@@ -4,15 +4,17 @@ use faultline_runtime::journal::{Journal, with_total};
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::counted;
 use faultline_runtime::traffic::live;
-use faultline_sim::{NodeId, World};
+use faultline_sim::{NodeId, Time, World};
+use litemap::LiteMap;
 
 use super::balancer;
 use super::manual_calls::request;
 use super::process::{BALANCER, Body, CLIENT, Command, Ended, Node, Reply, Rpc};
 use super::settings::Settings;
 
-/// A server has a backlog when it has this many more requests than workers.
-const BACKLOG_MIN: u32 = 4;
+/// A server has a backlog when it has this many more requests than workers. Fewer could be due to
+/// chance.
+pub const BACKLOG_MIN: u32 = 4;
 
 pub fn title(settings: &Settings, node: NodeId) -> String {
     match node {
@@ -116,6 +118,8 @@ pub struct Roster {
     in_service: usize,
     /// In the order of ids.
     removed: Vec<NodeId>,
+    /// When each server was first taken out of service.
+    pub first_removals: LiteMap<NodeId, Time>,
 }
 
 impl Roster {
@@ -134,6 +138,7 @@ impl Roster {
                 }
                 Err(index) if !balancer.is_in_service(node) && balancer.missed(node) > 0 => {
                     self.removed.insert(index, node);
+                    self.first_removals.try_insert(node, world.now());
                     "fails its health checks and is taken out of service"
                 }
                 _ => continue,

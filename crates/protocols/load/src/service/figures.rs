@@ -5,10 +5,12 @@ use faultline_runtime::Scene;
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::Percentiles;
-use faultline_sim::{NodeId, Span};
+use faultline_sim::{NodeId, Span, World};
 
+use super::process::Node;
 use super::server::Server;
-use super::{Member, Service};
+use super::{Member, Service, client};
+use crate::waiting::overdue;
 
 /// The latency percentiles of the moving window. Slow batches can leave the window empty, in which
 /// case those of the whole run are used.
@@ -37,10 +39,21 @@ pub(super) fn answered(run: &Scene<Service>) -> u64 {
     run.counter("requests_ok") + run.counter("misses") + run.counter("refused")
 }
 
+/// Requests that are overdue, or that the client forgot when it restarted.
+pub(super) fn unanswered(world: &World<Node>) -> u64 {
+    let calls = &client(world).calls;
+    let ended = ["requests_ok", "misses", "refused", "timeouts"].map(|name| world.counter(name));
+    let in_flight = calls.open() - overdue(calls, world.now()).count();
+    world.counter("requests_sent") - ended.iter().sum::<u64>() - in_flight as u64
+}
+
 /// The most requests that any one server has had at once.
 pub(super) fn peak(run: &Scene<Service>, members: &[Member]) -> u32 {
     let peaks = members.iter().map(|member| member.server.peak);
-    peaks.fold(run.system.active_max, u32::max)
+    peaks.fold(
+        run.system.active_max.max(run.system.load.highest()),
+        u32::max,
+    )
 }
 
 /// How long a request takes on a server that has nothing else to do.

@@ -23,6 +23,8 @@ pub struct Load {
     peak: u32,
     /// The highest load that any server had had by the last sample.
     all_time_peak: u32,
+    /// The highest load that a followed server has had.
+    followed_peak: u32,
 }
 
 /// How a second's load is reduced to one number.
@@ -83,6 +85,7 @@ impl Load {
             overall: Sampled::new(Span::from_millis(250)),
             peak: 0,
             all_time_peak: 0,
+            followed_peak: 0,
         }
     }
 
@@ -91,6 +94,7 @@ impl Load {
         seconds.advance(world.now());
         for (index, load) in loads(world).take(FOLLOWED).enumerate() {
             seconds.current[index] = load;
+            self.followed_peak = self.followed_peak.max(load as u32);
             seconds.unfinished.peaks[index] = seconds.unfinished.peaks[index].max(load);
         }
         self.overall.record(world.now(), || {
@@ -98,6 +102,11 @@ impl Load {
             self.all_time_peak = self.all_time_peak.max(new_peak);
             overall(world, std::mem::take(&mut self.peak).max(new_peak))
         });
+    }
+
+    /// The highest load recorded, which outlasts the restart of the server that had it.
+    pub fn highest(&self) -> u32 {
+        self.all_time_peak.max(self.followed_peak)
     }
 
     /// Records the load that a response reports. Every peak ends with a response, so this catches

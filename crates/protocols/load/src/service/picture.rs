@@ -2,11 +2,13 @@
 
 use std::cmp::Reverse;
 
-use faultline_runtime::Scene;
 use faultline_runtime::panels::{seconds, table};
 use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::Percentiles;
+use faultline_runtime::{Curve, Scene};
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::chart::{Axis, Chart, Line};
+use faultline_view::display::Dash;
 use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::{Block, Picture, chart, either, figure, text};
 use faultline_view::{Label, Panel, Tone, View};
@@ -28,6 +30,8 @@ pub(super) fn view(run: &Scene<Service>) -> View {
     let measure = Measure::of(run, &members);
     let latency = || charts::latency(run, &system.latest, &system.latencies);
     let mean_load = || load(run, &members, Statistic::Mean);
+    // A rejected request is in no queue and has no latency, so it needs a chart of its own.
+    let rejections = || (run.counter("refused") > 0).then(|| failures(run));
     let or_tail_bar = |charts| either([if_tall(charts), chart(tail_bar(measure, run))]);
     let (headline, charts) = match measure {
         _ if run.config().line_up => line_up::results(run),
@@ -40,17 +44,20 @@ pub(super) fn view(run: &Scene<Service>) -> View {
             throughput_headline(run),
             stacked(throughput(run), [latency()]),
         ),
-        Measure::Timeouts => (
-            timeouts_headline(run),
-            stacked(timeouts(run), [latency(), mean_load()]),
+        Measure::Failures => (
+            failures_headline(run),
+            stacked(failures(run), [latency(), mean_load()]),
         ),
         Measure::Queues => (
             peak_queue_headline(run, &members),
-            or_tail_bar(stacked(load(run, &members, Statistic::Peak), [latency()])),
+            or_tail_bar(stacked(
+                load(run, &members, Statistic::Peak),
+                [rejections().unwrap_or_else(latency)],
+            )),
         ),
         Measure::Tail => (
             tail_latency_headline(run, &members),
-            or_tail_bar(stacked(latency(), [mean_load()])),
+            or_tail_bar(stacked(latency(), [rejections().unwrap_or_else(mean_load)])),
         ),
     };
     let legend = match measure {
@@ -103,23 +110,44 @@ fn median(run: &Scene<Service>) -> Block {
 
 fn tail_latency_headline(run: &Scene<Service>, members: &[Member]) -> Block {
     let [median, p95] = figures::latencies(run);
-    let timeouts = run.counter("timeouts");
-    let detail = match timeouts {
+    let failures = in_words(&failure_counts(run));
+    let detail = match failures.len() {
         0 if members.len() > SMALL_CLUSTER_MAX => {
             let peak = grouped(figures::peak(run, members).into());
             format!("peak queue length {peak}")
         }
         0 => format!("median {median}"),
-        count => format!("{} timed out", grouped(count)),
+        _ => failures.join(", "),
     };
-    headline(run, &p95, "p95 latency", &detail).tone(failure_tone(timeouts > 0))
+    headline(run, &p95, "p95 latency", &detail).tone(failure_tone(!failures.is_empty()))
 }
 
-/// A headline with the number of requests that timed out. A crash affects too few requests to show
+/// How many requests failed in each way, the commonest first.
+fn failure_counts(run: &Scene<Service>) -> [(u64, &'static str); 3] {
+    let mut counts = [
+        (run.counter("timeouts"), "timed out"),
+        (run.counter("refused"), "rejected"),
+        (figures::unanswered(run), "unanswered"),
+    ];
+    counts.sort_by_key(|(count, _)| Reverse(*count));
+    counts
+}
+
+/// Phrases such as "3 timed out", for the counts above zero.
+fn in_words(counts: &[(u64, &str)]) -> Vec<String> {
+    let counts = counts.iter().filter(|(count, _)| *count > 0);
+    counts
+        .map(|(count, outcome)| format!("{} {outcome}", grouped(*count)))
+        .collect()
+}
+
+/// A headline with the number of requests that failed. A crash affects too few requests to show
 /// reliably in a latency percentile.
-fn timeouts_headline(run: &Scene<Service>) -> Block {
-    let [lost, sent] = ["timeouts", "requests_sent"].map(|name| grouped(run.counter(name)));
-    headline(run, &lost, "timed out", &format!("of {sent} sent"))
+fn failures_headline(run: &Scene<Service>) -> Block {
+    let [(count, outcome), others @ ..] = failure_counts(run);
+    let mut detail = vec![format!("of {} sent", grouped(run.counter("requests_sent")))];
+    detail.extend(in_words(&others));
+    headline(run, &grouped(count), outcome, &detail.join(", "))
 }
 
 /// A headline with the peak queue length and the p95 latency. The latency is a separate label, so
@@ -131,16 +159,24 @@ fn peak_queue_headline(run: &Scene<Service>, members: &[Member]) -> Block {
     let mut block = headline(run, &peak, "peak queue length", "p95 latency ")
         .and(p95)
         .strong();
-    if let count @ 1.. = run.counter("timeouts") {
-        let timeouts = format!("{} timed out", grouped(count));
-        label = format!("{label}, {timeouts}");
-        block = block.and(", ").and(timeouts).tone(Tone::Bad);
+    for failures in in_words(&failure_counts(run)) {
+        label = format!("{label}, {failures}");
+        block = block.and(", ").and(failures).tone(Tone::Bad);
     }
     block.says(text_alternative(run, &label))
 }
 
+/// The latency that a headline quotes. Beside the queues it covers the whole run, as they do, and
+/// otherwise the moving window, as the chart of recent latency does.
+fn quoted_latency(measure: Measure, run: &Scene<Service>) -> Option<Percentiles> {
+    match measure {
+        Measure::Queues => run.system.latencies.percentiles(),
+        _ => figures::percentiles(run),
+    }
+}
+
 fn format_p95(measure: Measure, run: &Scene<Service>) -> String {
-    let latency = measure.latency(run);
+    let latency = quoted_latency(measure, run);
     latency.map_or_else(|| "–".into(), |latency| seconds(latency.p95))
 }
 
@@ -193,7 +229,7 @@ fn throughput(run: &Scene<Service>) -> Chart {
 
 /// A bar for the p95 latency alone, for a pane that is too short to tell two lines apart.
 fn tail_bar(measure: Measure, run: &Scene<Service>) -> Chart {
-    let p95 = measure.latency(run).unwrap_or_default().p95;
+    let p95 = quoted_latency(measure, run).unwrap_or_default().p95;
     let label = format_p95(measure, run);
     Chart::new(
         Axis::new("", "").including(0.0),
@@ -202,11 +238,32 @@ fn tail_bar(measure: Measure, run: &Scene<Service>) -> Chart {
     .row("p95", tone(0), p95.as_secs_f64(), &label)
 }
 
-fn timeouts(run: &Scene<Service>) -> Chart {
-    let mut points = run.system.timeouts.line(run.now());
-    points.insert(0, (0.0, 0.0));
-    over_long_time(run, Axis::new("Timeouts", "so far").whole().including(2.0))
-        .line(Line::new("", Tone::Bad, points).steps().area())
+/// A line for each way in which requests have failed.
+fn failures(run: &Scene<Service>) -> Chart {
+    let system = &run.system;
+    let so_far = |title| over_long_time(run, Axis::new(title, "so far").whole().including(2.0));
+    let total = |label, tone, curve: &Curve| {
+        let mut points = curve.line(run.now());
+        points.insert(0, (0.0, 0.0));
+        Line::new(label, tone, points).steps()
+    };
+    let unanswered = figures::unanswered(run);
+    if unanswered + run.counter("refused") == 0 {
+        return so_far("Timeouts").line(total("", Tone::Bad, &system.timeouts).area());
+    }
+    let mut chart = so_far("Failed requests");
+    if run.counter("timeouts") > 0 {
+        chart = chart.line(total("Timed out", Tone::Bad, &system.timeouts).area());
+    }
+    if run.counter("refused") > 0 {
+        chart = chart.line(total("Rejected", Tone::Ink, &system.rejections));
+    }
+    if unanswered > 0 {
+        let mut points = system.unanswered.line(|count| Some(*count as f64));
+        points.push((run.now().as_secs_f64(), unanswered as f64));
+        chart = chart.line(Line::new("Unanswered", Tone::Bad, points).dashed(Dash::Dashed));
+    }
+    chart
 }
 
 /// Two bars: the computing time that one request needs, and its median latency when it shares the

@@ -1,17 +1,18 @@
-//! A run's result as typed measurements. Internal: it may change in any release.
+//! What a run measured beyond its metrics. Internal: it may change in any release.
 
 use faultline_runtime::traffic::{Discipline, Percentiles};
 use faultline_runtime::{Lab, Scene};
+use faultline_sim::{Span, Status, Time};
+use faultline_view::Label;
 
+use super::events::BACKLOG_MIN;
 use super::settings::Pace;
-use super::{Member, Service, figures, members, unbalanced_titles};
+use super::{Member, Service, client, figures, members};
+use crate::waiting::Waiting;
 
 /// The largest cluster that counts as small. In a larger one, a single server that is down makes
 /// little difference.
 pub(super) const SMALL_CLUSTER_MAX: usize = 12;
-/// The shortest backlog, beyond one request per worker, that counts as growing. A shorter one could
-/// be due to chance, even at a server that cannot keep up.
-const BACKLOG_MIN: u32 = 4;
 /// While the cluster has capacity to spare, one server may get more work than it can do just by
 /// chance. It then counts as overloaded only above this multiple of its capacity.
 const CHANCE_OVERLOAD: f64 = 1.2;
@@ -25,8 +26,8 @@ pub enum Measure {
     Median,
     /// The throughput of a closed loop with several servers.
     Throughput,
-    /// Requests lost while a server is down.
-    Timeouts,
+    /// Requests that failed or hang, where a server is down or the queues would not show them.
+    Failures,
     /// The peak queue length, where servers take requests one at a time.
     Queues,
     /// The p95 latency, under processor sharing, which has no queues.
@@ -42,28 +43,32 @@ impl Measure {
             Pace::None => Self::Answers,
             Pace::Closed if members.len() == 1 => Self::Median,
             Pace::Closed => Self::Throughput,
-            _ if has_crash => Self::Timeouts,
+            _ if has_crash || has_hidden_failures(run, members) => Self::Failures,
             _ if settings.discipline == Discipline::Fifo => Self::Queues,
             _ => Self::Tail,
         }
     }
+}
 
-    /// The latency that the headline quotes. Where it stands beside a chart of recent latency that
-    /// it must match, it covers the moving window. Otherwise it covers the whole run.
-    pub(super) fn latency(self, run: &Scene<Service>) -> Option<Percentiles> {
-        match self {
-            Self::Median | Self::Throughput | Self::Tail => figures::percentiles(run),
-            Self::Answers | Self::Timeouts | Self::Queues => run.system.latencies.percentiles(),
-        }
-    }
+/// Whether requests hang outside the queues, or most of them fail although no server has a backlog.
+/// The queues and the latency would then look better than in a healthy run.
+fn has_hidden_failures(run: &Scene<Service>, members: &[Member]) -> bool {
+    let queued: u32 = members.iter().map(Member::active).sum();
+    let failed = run.counter("timeouts") + run.counter("refused");
+    let has_had_backlog = figures::peak(run, members) >= run.config().workers + BACKLOG_MIN;
+    figures::unanswered(run) > u64::from(queued)
+        || failed > run.counter("requests_ok") && !has_had_backlog
 }
 
 /// One server over the whole run. Queue lengths include the requests being served.
 #[derive(Clone, Debug)]
 pub struct Queue {
-    pub server: String,
+    pub server: Label,
     /// Its share of all requests, from 0 to 1.
     pub share: f64,
+    /// Its speed as a multiple of the standard; 0 while it is down or paused.
+    pub speed: f64,
+    /// The longest that its queue has been since it last started, and its length now.
     pub peak: u32,
     pub last: u32,
     /// It was given more work than it had time for, and its backlog is still near its peak.
@@ -75,78 +80,74 @@ pub struct Queue {
 pub struct Report {
     pub measure: Measure,
     pub queues: Vec<Queue>,
-    /// The most requests that any one server has had at once.
-    pub peak: u32,
-    /// None before the first request has ended.
-    pub latency: Option<Percentiles>,
-    /// Responses per second in the moving window.
-    pub throughput: f64,
-    /// Requests per second: those that the client sends, and those that the live servers can serve.
-    pub rate: f64,
+    /// The latency in the moving window; none if no request ended in it.
+    pub recent: Option<Percentiles>,
+    /// The longest time that any response took.
+    pub slowest: Span,
+    /// The requests per second that the running servers can serve, if requests can reach them.
     pub capacity: f64,
-    /// Some server has had more requests than workers.
-    pub has_waited: bool,
-    pub sent: u64,
+    /// Requests that got a response of any kind before their timeout.
     pub answered: u64,
-    pub timed_out: u64,
-    pub rejected: u64,
-    /// There are several servers, but no load balancer.
-    pub is_unbalanced: bool,
-    /// Servers have joined since the start.
-    pub has_grown: bool,
+    /// Requests that have neither a response nor a timeout, and are not merely in flight.
+    pub unanswered: u64,
+    pub waiting: Waiting,
+    pub refused_by_balancer: u64,
+    /// For each server that the health checks took out of service, when they first did.
+    pub removals: Vec<Time>,
 }
 
 impl Report {
     pub fn of(lab: &Lab) -> Self {
         let run = lab.scene::<Service>();
         let system = &run.system;
+        let settings = run.config();
         let members = members(run);
+        let speed = |member: &Member| match run.status(member.id) {
+            Some(Status::Up) => {
+                settings.work.as_secs_f64() / figures::work(run, member).as_secs_f64()
+            }
+            _ => 0.0,
+        };
         let capacity = |member: &Member| {
             let plan = member.server.station.plan();
-            f64::from(plan.workers.min(plan.cores)) / figures::work(run, member).as_secs_f64()
+            f64::from(plan.workers.min(plan.cores)) * speed(member) / settings.work.as_secs_f64()
         };
-        let live = members.iter().filter(|member| !member.down);
-        let rate = run.config().rate;
-        let total_capacity = live.map(capacity).sum::<f64>();
-        let margin = if rate > total_capacity {
-            1.0
+        let reachable = if settings.is_balanced() {
+            members.len()
         } else {
-            CHANCE_OVERLOAD
+            1
         };
+        let total_capacity: f64 = members[..reachable].iter().map(capacity).sum();
+        let seconds = run.now().as_secs_f64();
         let total = system.assigned_total.iter().sum::<u64>().max(1) as f64;
+        let is_overloaded = settings.rate > total_capacity;
+        let margin = if is_overloaded { 1.0 } else { CHANCE_OVERLOAD };
         let queue = |(index, member): (usize, &Member)| {
             let assigned = system.assigned_total.get(index).copied().unwrap_or(0) as f64;
             let peak = member.server.peak;
             let last = member.active();
-            let is_overloaded = assigned > margin * capacity(member) * run.now().as_secs_f64();
+            let is_overloaded = assigned > margin * capacity(member) * seconds;
             let has_backlog = last >= member.server.station.plan().workers + BACKLOG_MIN;
-            let is_full = member.server.refused > 0;
             Queue {
-                server: member.name.to_string(),
+                server: member.name.clone(),
                 share: assigned / total,
+                speed: speed(member),
                 peak,
                 last,
-                is_growing: is_overloaded && has_backlog && !is_full && 3 * last >= 2 * peak,
+                is_growing: is_overloaded && has_backlog && 3 * last >= 2 * peak,
             }
         };
-        let measure = Measure::of(run, &members);
-        let has_waited =
-            |member: &Member| member.server.peak > member.server.station.plan().workers;
         Self {
-            measure,
+            measure: Measure::of(run, &members),
             queues: members.iter().enumerate().map(queue).collect(),
-            peak: figures::peak(run, &members),
-            latency: measure.latency(run),
-            throughput: system.throughput(run.now()),
-            rate,
+            recent: system.latencies.recent(run.now()),
+            slowest: system.slowest,
             capacity: total_capacity,
-            has_waited: members.iter().any(has_waited),
-            sent: run.counter("requests_sent"),
             answered: figures::answered(run),
-            timed_out: run.counter("timeouts"),
-            rejected: run.counter("refused"),
-            is_unbalanced: unbalanced_titles(run).is_some(),
-            has_grown: members.len() > system.settings.nodes as usize,
+            unanswered: figures::unanswered(run),
+            waiting: Waiting::of([&client(run).calls].into_iter(), run.now()),
+            refused_by_balancer: system.refused_by_balancer,
+            removals: system.roster.first_removals.values().copied().collect(),
         }
     }
 }

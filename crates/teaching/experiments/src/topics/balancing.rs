@@ -1,18 +1,17 @@
-//! Load balancing: which queues grow, and what that does to the latency.
+//! Load balancing: which requests fail, which queues grow, and what that does to the latency.
+
+mod findings;
+mod measure;
 
 use faultline_design::value::number_text;
-use faultline_systems::panels::seconds;
-use faultline_systems::service::report::{Measure, Queue, Report};
-use faultline_systems::text::{counted, grouped};
+use faultline_sim::Time;
+use faultline_systems::text::grouped;
 use faultline_systems::{Lab, Value};
 
-use super::requests::{Runs, count, requests_at, requests_that, sentence_of};
-use super::{OldFinding as Finding, Topic};
-use crate::Question;
+use super::requests::{count, new_rate, per_second};
+use super::{Finding, Runs, Topic};
 use crate::question::Changes;
-
-/// A share is even if it is within this fraction of the fair share.
-const EVEN_SHARE_TOLERANCE: f64 = 0.3;
+use crate::{Figures, Question};
 
 const SLOW_SERVER: Changes = Changes::commands(&[(0, "size 1 0.25")]);
 const LEAST_CONNECTIONS: Changes = Changes::params(&[("policy", "least-connections")]);
@@ -57,19 +56,67 @@ impl Topic for Balancing {
     }
 
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
+        let shown = number_text(value);
         Some(match (param, value) {
             ("policy", Value::Choice(policy)) => policy_phrase(policy)?.to_owned(),
-            ("rate", Value::Float(rate)) => format!("{} a second", requests_at(rate)),
+            ("rate", Value::Float(rate)) => per_second(rate),
             ("nodes", Value::Int(servers)) => count(servers, "server", "servers"),
-            ("workers", Value::Int(workers)) => count(workers, "worker", "workers") + " each",
+            ("workers", Value::Int(workers)) => count(workers, "worker", "workers") + " per server",
             ("cores", Value::Int(cores)) => count(cores, "core", "cores"),
-            ("concurrency", Value::Int(batch)) => count(batch, "request", "requests") + " at once",
-            ("load_factor", _) => format!("a load factor of {value}"),
-            ("timeout", _) => format!("a timeout of {}", number_text(value)),
+            ("concurrency", Value::Int(batch)) => {
+                format!("batches of {}", count(batch, "request", "requests"))
+            }
+            ("queue_limit", Value::Int(limit)) => {
+                format!(
+                    "room for {} per server",
+                    count(limit, "request", "requests")
+                )
+            }
+            ("slow_node", Value::Int(0)) => "no slow server".to_owned(),
+            ("slow_node", Value::Int(server)) => {
+                format!(
+                    "a separate load factor for server {}",
+                    grouped(server.unsigned_abs())
+                )
+            }
+            ("slow_load_factor", _) => format!("a load factor of {shown} for one server"),
+            ("load_factor", _) => format!("a load factor of {shown}"),
+            ("timeout", _) => format!("a timeout of {shown}"),
+            ("pause", _) => format!("a pause of {shown}"),
+            ("window", _) => format!("a window of {shown}"),
+            ("latency", _) => format!("a message latency of {shown}"),
             ("health_check", Value::Span(period)) if period.as_nanos() == 0 => {
                 "no health checks".to_owned()
             }
-            ("health_check", _) => format!("a health check every {}", number_text(value)),
+            ("health_check", _) => format!("a health check every {shown}"),
+            ("phase", Value::Choice("off")) => "no preset".to_owned(),
+            ("phase", _) => format!("the settings of phase {shown}"),
+            _ => option_phrase(param, value)?.to_owned(),
+        })
+    }
+
+    fn event(&self, command: &[&str]) -> Option<String> {
+        Some(match *command {
+            // No node has a disk to lose.
+            ["restart", name @ ("client" | "balancer"), _] => format!("the {name} restarts"),
+            ["restart", server, _] => format!("server {server} restarts"),
+            ["put", ..] => "you send a write".to_owned(),
+            ["get", ..] => "you send a read".to_owned(),
+            ["curl", ..] => "you send a request".to_owned(),
+            ["health", server] => format!("you check the health of server {server}"),
+            ["stats", server] => format!("you ask server {server} for its statistics"),
+            ["poll", server] => format!("the client starts polling server {server}"),
+            ["requests", "0", ..] => "the client stops sending".to_owned(),
+            ["requests", "1", ..] => "the client starts sending one request at a time".to_owned(),
+            ["requests", size, ..] => format!("the client starts sending batches of {size}"),
+            ["launch", server, ..] => format!("server {server} restarts with new options"),
+            ["route", server] => format!("you route a request to server {server}"),
+            ["reject", server] => format!("server {server} starts rejecting every request"),
+            ["size", server, "1"] => format!("server {server} returns to the standard size"),
+            ["size", server, size] => {
+                format!("server {server} becomes {size} times the standard size")
+            }
+            ["rate", rate] => new_rate("the client", rate)?,
             _ => return None,
         })
     }
@@ -78,14 +125,76 @@ impl Topic for Balancing {
         "server"
     }
 
-    fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
-        let before = before.map(Report::of);
-        let runs = Runs {
-            now: &Report::of(after),
-            before: before.as_ref(),
-        };
-        runs.finding()
+    fn measure(&self, lab: &Lab, since: Time, figures: &mut Figures) {
+        measure::add(lab, since, figures);
     }
+
+    fn is_outcome(&self, figure: &str) -> bool {
+        let is_windowed = figure == "throughput_per_s" || figure.starts_with("node.");
+        let follows_from_settings = ["latency_expected_ms", "capacity_per_s", "servers"];
+        !is_windowed && !follows_from_settings.contains(&figure)
+    }
+
+    fn findings(&self, runs: &Runs) -> Vec<Finding> {
+        findings::of(runs)
+    }
+
+    fn why_idle(&self, param: &str, figures: &Figures) -> Option<&'static str> {
+        let number = |name| figures.number(name);
+        let arrivals = figures.text("param.arrivals");
+        let is_unbalanced = figures.text("param.policy") == "none";
+        let lacks_slow_server = number("param.slow_node") > number("servers");
+        Some(match param {
+            "window" => "the window only sets the period that recent figures cover",
+            "line_up" | "route_by_hand" => "it changes only the picture",
+            "pause" | "concurrency" if arrivals != "closed" => {
+                "only a closed loop sends requests in batches"
+            }
+            "rate" if ["closed", "none"].contains(&arrivals) => {
+                "this client does not send at a fixed rate"
+            }
+            "policy" if number("servers") == 1.0 => "there is only one server to choose",
+            "slow_node" | "slow_load_factor" if lacks_slow_server => {
+                "there is no server {param.slow_node}"
+            }
+            "slow_load_factor" if !figures.has("param.slow_node") => {
+                "no server is chosen to be slow or fast"
+            }
+            "nodes" | "health_check" if is_unbalanced => "there is no load balancer",
+            _ if arrivals == "none" && !figures.has("requests_sent") => {
+                "the client waits for you to send one"
+            }
+            "cores" if number("param.cores") >= number("param.workers") => {
+                "every worker has a core either way"
+            }
+            "memory" if number("param.workers") == 1.0 => "each server has only one worker",
+            "timeout" if !figures.has("timeouts") => "no request waits that long",
+            "queue_limit" if !figures.has("refused") => "no request finds a server full",
+            _ => return None,
+        })
+    }
+}
+
+fn option_phrase(param: &str, value: Value) -> Option<&'static str> {
+    Some(match (param, value) {
+        ("arrivals", Value::Choice("poisson")) => "random arrivals",
+        ("arrivals", Value::Choice("even")) => "evenly spaced requests",
+        ("arrivals", Value::Choice("closed")) => "a closed loop",
+        ("arrivals", _) => "only manual requests",
+        ("demand", Value::Choice("constant")) => "requests of equal size",
+        ("demand", _) => "requests of varying size",
+        ("discipline", Value::Choice("fifo")) => "first-in, first-out queues",
+        ("discipline", _) => "processor sharing",
+        ("requests", Value::Choice("puts")) => "only writes",
+        ("requests", _) => "one write followed by reads",
+        ("memory", Value::Choice("shared")) => "one store per server",
+        ("memory", _) => "one store per worker",
+        ("route_by_hand", Value::Bool(true)) => "routing by hand",
+        ("route_by_hand", _) => "automatic routing",
+        ("line_up", Value::Bool(true)) => "the latest requests lined up",
+        ("line_up", _) => "the usual chart",
+        _ => return None,
+    })
 }
 
 fn policy_phrase(policy: &str) -> Option<&'static str> {
@@ -100,211 +209,6 @@ fn policy_phrase(policy: &str) -> Option<&'static str> {
         "none" => "no load balancer",
         _ => return None,
     })
-}
-
-/// The course of a run's queues.
-#[derive(Debug)]
-enum Trend<'a> {
-    /// Without a load balancer, the first server gets every request.
-    Unbalanced(&'a Queue),
-    OneGrows(&'a Queue),
-    SomeGrow(usize),
-    AllGrow,
-    /// The queues grew in the earlier run, and here they shrink after a server has joined.
-    Drain,
-    /// The queues grew in the earlier run, but not here.
-    StopGrowing,
-    Steady,
-}
-
-fn growing(report: &Report) -> Vec<&Queue> {
-    let queues = report.queues.iter();
-    queues.filter(|queue| queue.is_growing).collect()
-}
-
-fn p95(report: &Report) -> Option<String> {
-    report.latency.map(|latency| seconds(latency.p95))
-}
-
-fn percent(share: f64) -> String {
-    format!("{:.0}%", share * 100.0)
-}
-
-impl<'a> Runs<'a, Report> {
-    fn finding(&self) -> Finding {
-        let now = self.now;
-        if now.sent == 0 {
-            return Finding {
-                effect: "no request is sent".to_owned(),
-                detail: "Raise the rate, or send one by hand.".to_owned(),
-            };
-        }
-        // Compare latencies with the earlier run only if it has the same `measure`. One may cover
-        // the whole run and the other only a window.
-        let comparable = Runs {
-            now,
-            before: self.before.filter(|before| before.measure == now.measure),
-        };
-        let none_ended = || "no request has finished yet".to_owned();
-        let (effect, cost) = match now.measure {
-            Measure::Queues => return self.queue_finding(&comparable),
-            Measure::Answers => {
-                let answered = requests_that(now.answered, "is answered", "are answered");
-                let contrast = self.contrast(|report| report.answered);
-                (format!("{answered} in time{contrast}"), self.failures())
-            }
-            Measure::Median => {
-                let median = comparable.compared(|report| Some(seconds(report.latency?.p50)));
-                let effect = median.map(|median| format!("the median latency is {median}"));
-                let cost = self.failures().or_else(|| Some(self.throughput()));
-                (effect.unwrap_or_else(none_ended), cost)
-            }
-            Measure::Throughput => (self.throughput(), self.cost(&comparable)),
-            Measure::Timeouts => (self.timeouts(), Some(self.longest_queue())),
-            Measure::Tail => {
-                let effect = comparable.compared(p95);
-                let effect = effect.map(|p95| format!("the p95 latency ends at {p95}"));
-                let load = counted(now.peak.into(), "request", "requests");
-                let load = format!(
-                    "the busiest server holds up to {load}{}",
-                    self.peak_contrast()
-                );
-                let cost = self.failures().or(Some(load));
-                (effect.unwrap_or_else(none_ended), cost)
-            }
-        };
-        Finding {
-            effect,
-            detail: sentence_of([cost]),
-        }
-    }
-
-    fn trend(&self) -> Trend<'a> {
-        let now = self.now;
-        let grew_before = self.before.is_some_and(|run| !growing(run).is_empty());
-        let has_drained = now.queues.iter().all(|queue| 2 * queue.last <= now.peak);
-        match growing(now)[..] {
-            _ if now.is_unbalanced && now.queues[0].share == 1.0 => {
-                Trend::Unbalanced(&now.queues[0])
-            }
-            [] if grew_before && now.has_grown && has_drained => Trend::Drain,
-            [] if grew_before => Trend::StopGrowing,
-            [] => Trend::Steady,
-            [only] if only.peak == now.peak => Trend::OneGrows(only),
-            ref all if all.len() == now.queues.len() => Trend::AllGrow,
-            ref some => Trend::SomeGrow(some.len()),
-        }
-    }
-
-    fn queue_finding(&self, comparable: &Self) -> Finding {
-        let now = self.now;
-        let trend = self.trend();
-        let peak = grouped(now.peak.into()) + &self.peak_contrast();
-        let effect = match trend {
-            Trend::Unbalanced(Queue { server, .. }) => {
-                format!("server {server} takes every request, and its queue reaches {peak}")
-            }
-            Trend::OneGrows(Queue { server, .. }) => {
-                format!("the queue at server {server} keeps growing, and reaches {peak}")
-            }
-            Trend::SomeGrow(queues) => {
-                let queues = counted(queues as u64, "queue keeps", "queues keep");
-                format!("{queues} growing, and the longest reaches {peak}")
-            }
-            Trend::AllGrow => format!("every queue keeps growing, and the longest reaches {peak}"),
-            Trend::Drain => format!("the queues drain again, after a peak of {peak}"),
-            Trend::StopGrowing => format!("no queue keeps growing, and the longest is {peak}"),
-            Trend::Steady => self.longest_queue(),
-        };
-        let capacity = requests_at((now.capacity * 10.0).round().max(1.0) / 10.0);
-        let is_unchanged = self.is_same(|run| (run.peak, p95(run), run.timed_out, run.rejected));
-        let reason = match trend {
-            Trend::Unbalanced(_) => None,
-            Trend::Steady if is_unchanged && now.rate < now.capacity => {
-                let detail = "The latency is the same too, because there is capacity to spare. \
-                              Try a higher rate or a smaller server.";
-                return Finding {
-                    effect,
-                    detail: detail.to_owned(),
-                };
-            }
-            _ if now.rate > now.capacity => {
-                Some(format!("the capacity is only {capacity} a second"))
-            }
-            Trend::OneGrows(queue) if now.queues.len() > 1 => {
-                Some(format!("it gets {} of the requests", percent(queue.share)))
-            }
-            _ if now.has_grown || !self.is_same(|run| run.queues.len()) => {
-                Some(format!("the capacity is {capacity} a second"))
-            }
-            _ if now.peak > 0 && !now.has_waited => {
-                Some("no request has to wait for a worker".to_owned())
-            }
-            _ => self.shares(),
-        };
-        Finding {
-            effect,
-            detail: sentence_of([reason, self.cost(comparable)]),
-        }
-    }
-
-    /// Describes how the servers share the requests; none if there is only one server, or too few
-    /// requests for the shares to mean anything.
-    fn shares(&self) -> Option<String> {
-        let queues = &self.now.queues;
-        if queues.len() == 1 || self.now.answered < 20 * queues.len() as u64 {
-            return None;
-        }
-        let fair = 1.0 / queues.len() as f64;
-        let is_even = |queue: &Queue| (queue.share / fair - 1.0).abs() <= EVEN_SHARE_TOLERANCE;
-        if queues.iter().all(is_even) {
-            return Some("the servers get about equal shares".to_owned());
-        }
-        let by_share = |left: &&Queue, right: &&Queue| left.share.total_cmp(&right.share);
-        let Queue { server, share, .. } = queues.iter().min_by(by_share)?;
-        Some(format!(
-            "server {server} gets only {} of the requests",
-            percent(*share)
-        ))
-    }
-
-    /// Describes the failures or, if there are none, the p95 latency. With failures the latency
-    /// says little, because the timeout caps it.
-    fn cost(&self, comparable: &Self) -> Option<String> {
-        let latency = || Some(format!("the p95 latency is {}", comparable.compared(p95)?));
-        self.failures().or_else(latency)
-    }
-
-    fn failures(&self) -> Option<String> {
-        if self.now.rejected > self.now.timed_out {
-            let rejected = requests_that(self.now.rejected, "is rejected", "are rejected");
-            return Some(rejected + &self.contrast(|report| report.rejected));
-        }
-        (self.now.timed_out > 0).then(|| self.timeouts())
-    }
-
-    fn timeouts(&self) -> String {
-        let timeouts = requests_that(self.now.timed_out, "times out", "time out");
-        timeouts + &self.contrast(|report| report.timed_out)
-    }
-
-    fn throughput(&self) -> String {
-        let rounded = |report: &Report| report.throughput.round() as u64;
-        let served = counted(rounded(self.now), "request", "requests");
-        format!(
-            "the throughput is {served} a second{}",
-            self.contrast(rounded)
-        )
-    }
-
-    fn longest_queue(&self) -> String {
-        let peak = counted(self.now.peak.into(), "request", "requests");
-        format!("the longest queue holds {peak}{}", self.peak_contrast())
-    }
-
-    fn peak_contrast(&self) -> String {
-        self.contrast(|report| report.peak.into())
-    }
 }
 
 #[cfg(test)]

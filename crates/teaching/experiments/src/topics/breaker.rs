@@ -1,16 +1,18 @@
 //! The circuit breaker: the waiting and load that it saves, and the good requests that it rejects.
 
 use faultline_design::value::number_text;
+use faultline_sim::Time;
 use faultline_systems::breaker::report::{Measure, Report};
-use faultline_systems::panels::seconds;
-use faultline_systems::text::{counted, grouped};
+use faultline_systems::text::grouped;
 use faultline_systems::{Lab, Value};
-use faultline_view::chart::number;
 
-use super::requests::{Runs, count, requests_that, sentence_of};
-use super::{OldFinding as Finding, Topic};
-use crate::Question;
+use super::requests::{add_waiting, compared, count, interval, new_rate, stalled};
+use super::{Finding, Rank, Runs, Topic};
 use crate::question::Changes;
+use crate::{Figures, Question};
+
+/// A successful request that took longer than this is worth a mention.
+const SLOW_SUCCESS_MS: f64 = 2_000.0;
 
 const NO_BREAKER: Changes = Changes::params(&[("breaker", "off")]);
 const HANG_WITHOUT_BREAKER: Changes = Changes::params(&[("breaker", "off"), ("failing", "hang")]);
@@ -64,186 +66,252 @@ impl Topic for Breaker {
             ("threshold", _) => format!("a threshold of {value}"),
             ("recovery", _) => format!("a reset timeout of {}", number_text(value)),
             ("timeout", _) => format!("a timeout of {}", number_text(value)),
-            ("error_rate_percent", Value::Float(percent)) => format!("{}% errors", number(percent)),
+            ("error_rate_percent", Value::Float(percent)) => {
+                format!("an error rate of {percent}%")
+            }
             ("retries", Value::Int(0)) => "no retries".to_owned(),
             ("retries", Value::Int(retries)) => count(retries, "retry", "retries"),
             ("clients", Value::Int(clients)) => count(clients, "client", "clients"),
             ("probes", Value::Int(probes)) => count(probes, "probe", "probes"),
             ("queue", Value::Int(size)) => format!("a queue of {}", grouped(size.unsigned_abs())),
+            ("workers", Value::Int(workers)) => count(workers, "worker", "workers"),
+            ("outage", Value::Choice("guide")) => "an outage from 2 to 13 s".to_owned(),
+            ("outage", Value::Choice("short")) => "an outage from 5 to 8 s".to_owned(),
+            ("outage", Value::Choice("long")) => "an outage from 2.5 to 18 s".to_owned(),
+            ("outage", _) => "no scheduled outage".to_owned(),
+            ("arrivals", Value::Choice("poisson")) => "random arrivals".to_owned(),
+            ("arrivals", _) => "one request after another".to_owned(),
+            ("backoff", Value::Choice("none")) => "no backoff".to_owned(),
+            ("backoff", Value::Choice("jitter")) => "backoff and jitter".to_owned(),
+            ("backoff", _) => "exponential backoff".to_owned(),
+            ("retry_pause", _) => format!("an initial backoff of {}", number_text(value)),
+            ("pause", _) => format!("{} between requests", number_text(value)),
+            ("work", _) => format!("a service time of {}", number_text(value)),
+            ("latency", _) => format!("a message latency of {}", number_text(value)),
             _ => return None,
         })
     }
 
-    fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
-        let before = before.map(Report::of);
-        let runs = Runs {
-            now: &Report::of(after),
-            before: before.as_ref(),
-        };
-        match runs.now.measure {
-            Measure::Failures => runs.single_client_finding(),
-            Measure::FailureRate | Measure::Recovery => runs.many_clients_finding(),
+    fn event(&self, command: &[&str]) -> Option<String> {
+        Some(match *command {
+            // No node has a disk to lose.
+            ["restart", name, _] => {
+                let title = self.node_title(name);
+                title.unwrap_or_else(|| format!("the {name}")) + " restarts"
+            }
+            ["fail"] => "the server fails".to_owned(),
+            ["recover"] => "the server recovers".to_owned(),
+            ["errors", percent] => format!("the error rate becomes {percent}%"),
+            ["rate", rate] => new_rate("each client", rate)?,
+            ["every", time] => format!("the pause between requests becomes {}", interval(time)?),
+            _ => return None,
+        })
+    }
+
+    fn node_title(&self, name: &str) -> Option<String> {
+        let number: u32 = name.strip_prefix('c')?.parse().ok()?;
+        Some(format!("client {number}"))
+    }
+
+    fn measure(&self, lab: &Lab, _since: Time, figures: &mut Figures) {
+        let report = Report::of(lab);
+        figures.add("attempts_failed", report.failed, "");
+        figures.add("failed_percent", report.failed_percent, "%");
+        figures.add("wasted_ms", report.waited.unwrap_or_default(), "ms");
+        figures.add("unanswered", report.unanswered, "");
+        add_waiting(
+            figures,
+            report.waiting.count,
+            report.waiting.longest,
+            report.slowest,
+        );
+        let spared = figures.number("spared") as u64;
+        figures.add("rejected_while_up", report.rejected_while_up, "");
+        figures.add("rejected_in_outage", spared - report.rejected_while_up, "");
+        figures.add("opened_while_up", report.opened_while_up, "");
+        figures.add("has_recovered", report.has_recovered, "");
+        let stray = report.stray_errors as f64;
+        let responses = (stray + figures.number("ok")).max(1.0);
+        figures.add("stray_errors", report.stray_errors, "");
+        figures.add("stray_errors_percent", 100.0 * stray / responses, "%");
+        if report.measure == Measure::Recovery {
+            let [succeeded, _] = report.last_second;
+            figures.add("ok_in_last_second", succeeded, "");
         }
     }
-}
 
-/// The main effect of a change on a run with a single client.
-#[derive(Debug, PartialEq)]
-enum Feature {
-    /// Stray errors open the breaker more often than before.
-    FalseAlarms,
-    /// Compared with the earlier run, the breaker stays open too long: the extra requests that it
-    /// rejects after the server recovers outnumber the change in failed ones.
-    LateToClose,
-    Failures,
-}
+    fn is_outcome(&self, figure: &str) -> bool {
+        // A breaker that never opens has these, but changes nothing.
+        !["state", "failures"].contains(&figure)
+    }
 
-impl Runs<'_, Report> {
-    fn feature(&self) -> Feature {
-        let now = self.now;
-        let earlier = self.before.filter(|run| run.has_breaker);
-        let alarms_before = earlier.map_or(0, |run| run.opened_while_up);
-        let is_mostly_healthy = now.error_percent > 0.0 && now.error_percent < 50.0;
-        let is_later = earlier.is_some_and(|run| {
-            now.rejected_while_up > run.rejected_while_up + now.failed.abs_diff(run.failed)
-        });
-        if is_mostly_healthy && now.opened_while_up > alarms_before {
-            Feature::FalseAlarms
-        } else if is_later && now.has_recovered && now.opened_while_up == 0 {
-            Feature::LateToClose
+    fn findings(&self, runs: &Runs) -> Vec<Finding> {
+        let now = runs.now;
+        let verbs = ["is left unanswered", "are left unanswered"];
+        let unanswered = now
+            .has("unanswered")
+            .then(|| Rank::Harm.says(compared("unanswered", verbs)));
+        let hanging = Vec::from_iter(unanswered.or_else(|| stalled(now)));
+        // A lone client is stuck behind a request that hangs, whereas a crowd carries on.
+        let mut findings = if now.number("param.clients") == 1.0 {
+            [hanging, of_one_client(runs)].concat()
         } else {
-            Feature::Failures
+            [of_crowd(runs), hanging].concat()
+        };
+        if now.number("slowest_ms") > SLOW_SUCCESS_MS && runs.may_follow("slowest_ms") {
+            findings.push(Rank::Detail.says("a response takes up to {slowest_ms}"));
         }
+        findings
     }
 
-    fn single_client_finding(&self) -> Finding {
-        let now = self.now;
-        let needless = counted(now.rejected_while_up, "request", "requests");
-        let needless_contrast = self.contrast(|run| run.rejected_while_up);
-        let occasion = if now.opened > now.opened_while_up {
-            " outside the outage"
+    fn why_idle(&self, param: &str, figures: &Figures) -> Option<&'static str> {
+        let has_breaker = figures.text("state") != "none";
+        let has_failures = figures.has("attempts_failed") || figures.has("unanswered");
+        Some(match param {
+            "threshold" | "recovery" | "probes" if !has_breaker => "there is no breaker",
+            "breaker" | "threshold" | "retries" | "failing" if !has_failures => "no request fails",
+            "breaker" | "threshold" if !figures.has("opened") => "too few requests fail in a row",
+            "recovery" | "probes" if !figures.has("opened") => "the breaker never opens",
+            "backoff" | "retry_pause" if !figures.has("retries") => "no request is retried",
+            "retry_pause" if figures.text("param.backoff") == "none" => "there is no backoff",
+            "error_rate_percent" if figures.has("ok") && !figures.has("stray_errors") => {
+                "no request happens to meet such an error"
+            }
+            "timeout" if !figures.has("timeouts") => "no request waits that long",
+            "workers" | "queue" if !figures.has("queue_max") => "no request has to queue",
+            "queue" if figures.number("queue_max") < figures.number("param.queue") => {
+                "the queue never fills"
+            }
+            _ => return None,
+        })
+    }
+}
+
+fn of_one_client(runs: &Runs) -> Vec<Finding> {
+    let now = runs.now;
+    let growth = |name| now.number(name) - runs.earlier(name).unwrap_or(0.0);
+    let in_vain = |opening| {
+        now.has("attempts_failed")
+            .then(|| sent_in_vain(runs, opening))
+    };
+    let is_mainly_rejecting =
+        runs.had("spared") && growth("rejected_while_up") > growth("attempts_failed").abs();
+    let harms = if is_mainly_rejecting {
+        [rejections(runs), in_vain("another ")]
+    } else {
+        [in_vain(""), rejections(runs)]
+    };
+    let mut findings: Vec<Finding> = harms
+        .into_iter()
+        .flatten()
+        .map(|harm| Rank::Harm.says(harm))
+        .collect();
+    let successes = compared("ok", ["succeeds", "succeed"]);
+    if runs.has_fallen("ok") {
+        // Fewer attempts may fail just because fewer are made, which is no improvement.
+        let only = if now.has("ok") { "only " } else { "" };
+        findings.insert(0, Rank::Harm.says(format!("{only}{successes}")));
+    } else if findings.is_empty() {
+        let has_none_failed = !now.has("unanswered") && stalled(now).is_none() && now.has("ok");
+        let rest = if has_none_failed {
+            ", and none fails"
         } else {
             ""
         };
-        let (effect, detail) = match self.feature() {
-            Feature::FalseAlarms => (
-                format!(
-                    "stray errors open the breaker {}{occasion}, although {}% of \
-                     requests would succeed",
-                    times(now.opened_while_up),
-                    number(100.0 - now.error_percent)
-                ),
-                sentence_of([
-                    Some(format!(
-                        "it needlessly rejects {needless}{needless_contrast}"
-                    )),
-                    Some(self.failures()),
-                ]),
-            ),
-            Feature::LateToClose => (
-                format!(
-                    "the breaker rejects {needless} to a server that has recovered{}",
-                    with_leading_comma(&needless_contrast)
-                ),
-                sentence_of([Some(self.failures())]),
-            ),
-            Feature::Failures => (self.failures(), self.describe_rejections()),
-        };
-        Finding { effect, detail }
-    }
-
-    /// The failed attempts, with the time that they took if any timed out.
-    fn failures(&self) -> String {
-        let failed = requests_that(self.now.failed, "is sent in vain", "are sent in vain");
-        let failed = failed + &self.contrast(|run| run.failed);
-        match self.compared(|run| run.waited.map(seconds)) {
-            Some(waited) => format!("{failed}, which wastes {waited}"),
-            None => failed,
-        }
-    }
-
-    /// The requests that the breaker kept from the server, rightly and wrongly.
-    fn describe_rejections(&self) -> String {
-        let now = self.now;
-        let spared = now.rejected.saturating_sub(now.rejected_while_up);
-        let spared = counted(spared, "request", "requests");
-        let needless = now.rejected_while_up;
-        let needless_before = self.before.map_or(0, |run| run.rejected_while_up);
-        if now.failed == 0 && now.rejected == 0 {
-            "Make the server fail to see what a breaker does.".to_owned()
-        } else if !now.has_breaker && needless_before > 0 {
-            let saved = counted(needless_before, "request", "requests");
-            format!(
-                "In return, none is rejected. The breaker had rejected {saved} with the server up."
-            )
-        } else if !now.has_breaker {
-            "Without a breaker, every request is sent.".to_owned()
-        } else if now.opened == 0 {
-            "The breaker never opens, because too few fail in a row.".to_owned()
-        } else if now.rejected == 0 {
-            "The breaker opens, but no request arrives before its reset timeout.".to_owned()
-        } else if needless == 0 {
-            format!("The breaker spares the failing server {spared}.")
-        } else if needless == now.rejected {
-            let needless = counted(needless, "request", "requests");
-            format!("The breaker rejects {needless}, although the server is up.")
-        } else {
-            let needless = grouped(needless);
-            format!(
-                "The breaker spares the failing server {spared}, but also rejects {needless} \
-                 while it is up."
-            )
-        }
-    }
-
-    fn many_clients_finding(&self) -> Finding {
-        let now = self.now;
-        if now.measure == Measure::Recovery {
-            let [succeeded, sent] = now.last_second;
-            let succeeded = requests_that(succeeded, "succeeds", "succeed");
-            return Finding {
-                effect: format!(
-                    "{succeeded} in the last second{}",
-                    self.contrast(|run| run.last_second[0])
-                ),
-                detail: format!(
-                    "The clients send {} in that second{}.",
-                    grouped(sent),
-                    self.contrast(|run| run.last_second[1])
-                ),
-            };
-        }
-        let share = self.compared(|run| Some(format!("{:.1}%", run.failed_percent)));
-        let rejected = (now.rejected > 0).then(|| {
-            let contrast = self.contrast(|run| run.rejected);
-            format!("open breakers reject {}{contrast}", grouped(now.rejected))
-        });
-        Finding {
-            effect: format!(
-                "the share of requests that fail is {}",
-                share.unwrap_or_default()
-            ),
-            detail: sentence_of([Some(self.failures()), rejected]),
-        }
-    }
-}
-
-fn times(count: u64) -> String {
-    match count {
-        1 => "once".to_owned(),
-        2 => "twice".to_owned(),
-        _ => format!("{} times", grouped(count)),
-    }
-}
-
-/// Puts a comma before a contrast such as " instead of 13", for use when a clause separates it from
-/// its count.
-fn with_leading_comma(contrast: &str) -> String {
-    if contrast.starts_with(' ') {
-        format!(",{contrast}")
+        findings.push(Rank::Effect.says(successes + rest));
     } else {
-        contrast.to_owned()
+        let in_all = if now.has("ok") { "in all, " } else { "" };
+        findings.push(Rank::Effect.says(format!("{in_all}{successes}")));
     }
+    if now.has("attempts_failed") && now.text("state") != "none" && !now.has("opened") {
+        findings.push(Rank::Detail.says("the breaker never opens"));
+    }
+    findings
+}
+
+/// The failed attempts, with the time that they took if any timed out.
+fn sent_in_vain(runs: &Runs, opening: &str) -> String {
+    let noun = if runs.now.has("retries") {
+        "attempt"
+    } else {
+        "request"
+    };
+    let wasted = match (runs.now.has("wasted_ms"), runs.had("wasted_ms")) {
+        (true, true) if runs.differs("wasted_ms") => ", wasting {wasted_ms}{instead of wasted_ms}",
+        (true, _) => ", wasting {wasted_ms}",
+        (false, _) => "",
+    };
+    format!(
+        "{{attempts_failed|1: one {noun} is|{opening}# {noun}s are}} sent in vain\
+         {{instead of attempts_failed}}{wasted}"
+    )
+}
+
+/// The requests that the breaker kept from the server, in an outage and outside one.
+fn rejections(runs: &Runs) -> Option<String> {
+    let now = runs.now;
+    let opened_while_up = now.number("opened_while_up");
+    let is_false_alarm = opened_while_up > runs.earlier("opened_while_up").unwrap_or(0.0)
+        && now.number("stray_errors") >= opened_while_up * now.number("param.threshold")
+        && now.number("stray_errors_percent") < 50.0
+        && !now.has("timeouts");
+    let is_late = now.has("has_recovered") && opened_while_up == 0.0;
+    let is_worse = runs.had("spared")
+        && runs.earlier("rejected_while_up") < Some(now.number("rejected_while_up"));
+    let rejects = "rejects {rejected_while_up|1: one request|# requests}";
+    let contrast = "{instead of rejected_while_up}";
+    let is_as_before =
+        runs.before.is_some() && !runs.differs("spared") && !runs.differs("rejected_while_up");
+    Some(
+        match (now.has("rejected_in_outage"), now.has("rejected_while_up")) {
+            (false, false) => return None,
+            (true, false) => "the breaker spares the failing server \
+                          {rejected_in_outage|1: one request|# requests}\
+                          {instead of rejected_in_outage}"
+                .to_owned(),
+            _ if is_false_alarm => format!(
+                "stray errors open the breaker, although they hit only {{stray_errors_percent:0}} of \
+             requests, so it {rejects} to a working server{contrast}"
+            ),
+            _ if is_worse && is_late => {
+                format!("the breaker {rejects} to a server that has recovered{contrast}")
+            }
+            (true, true) if !is_worse => format!(
+                "the breaker spares the failing server {{rejected_in_outage|1: one request|# requests}}, \
+             but also rejects {{rejected_while_up}} while it is up{}",
+                if is_as_before { contrast } else { "" }
+            ),
+            _ => format!("the breaker {rejects} while the server is up{contrast}"),
+        },
+    )
+}
+
+fn of_crowd(runs: &Runs) -> Vec<Finding> {
+    let now = runs.now;
+    let mut findings = Vec::new();
+    if now.has("failed") {
+        findings.push(
+            Rank::Harm.says("{failed_percent} of all requests fail{instead of failed_percent}"),
+        );
+    } else {
+        findings.push(Rank::Effect.says(compared("ok", ["succeeds", "succeed"])));
+    }
+    if now.get("ok_in_last_second").is_some() {
+        findings.push(Rank::Effect.says(
+            "in the last second, {ok_in_last_second|0: none succeeds|1: one succeeds|# succeed}\
+             {instead of ok_in_last_second}",
+        ));
+    }
+    if now.has("spared") {
+        findings
+            .push(Rank::Detail.says(
+                "open breakers reject {spared|1: one request|# requests}{instead of spared}",
+            ));
+    }
+    if now.has("attempts_failed") {
+        findings.push(Rank::Detail.says(sent_in_vain(runs, "")));
+    }
+    findings
 }
 
 #[cfg(test)]

@@ -1,25 +1,18 @@
 //! Rate limiting: the burst that gets through, the rate after it, and who is rejected.
 
+mod findings;
+
 use faultline_design::value::number_text;
-use faultline_systems::panels::seconds;
-use faultline_systems::rate_limit::limiter::Algorithm;
+use faultline_sim::{Span, Time};
 use faultline_systems::rate_limit::report::Report;
-use faultline_systems::text::{counted, grouped};
+use faultline_systems::text::grouped;
 use faultline_systems::{Lab, Value};
-use faultline_view::chart::number;
 
-use super::requests::{Runs, sentence_of};
-use super::{OldFinding as Finding, Topic};
-use crate::Question;
+use super::requests::{add_waiting, count, interval, new_rate};
+use super::{Finding, Runs, Topic};
 use crate::question::Changes;
-use crate::words::instead_of;
-
-/// A measured rate counts as the refill rate if it is within this fraction, which is only a request
-/// or two.
-const BUCKET_TOLERANCE: f64 = 0.12;
-/// The tolerance for window algorithms. It is wider because they pass requests in clumps, and the
-/// end of a run may cut the last clump short.
-const WINDOW_TOLERANCE: f64 = 0.3;
+use crate::{Figures, Question};
+use findings::{GOOD, GREEDY, User};
 
 const SMALL_BUCKET: Changes = Changes::params(&[("capacity", "1")]);
 const LARGE_BUCKET: Changes = Changes::params(&[("capacity", "50")]);
@@ -70,157 +63,109 @@ impl Topic for RateLimiting {
             ("capacity", Value::Int(size)) => {
                 format!("a capacity of {}", grouped(size.unsigned_abs()))
             }
-            ("refill", Value::Float(rate)) => format!("a refill of {} a second", number(rate)),
+            ("refill", Value::Float(rate)) => format!("a refill of {rate} a second"),
             ("key", Value::Choice("user")) => "a limit per user".to_owned(),
             ("key", _) => "one limit for everybody".to_owned(),
-            ("bad_every", _) => format!("a greedy request every {}", number_text(value)),
-            ("good_every", _) => format!("a good request every {}", number_text(value)),
-            ("honour_retry_after", Value::Bool(true)) => "Retry-After obeyed".to_owned(),
-            ("honour_retry_after", _) => "Retry-After ignored".to_owned(),
+            ("bad_every", _) => format!("{} between greedy requests", number_text(value)),
+            ("good_every", _) => format!("{} between the good user's requests", number_text(value)),
+            ("bad_after", Value::Span(Span::ZERO)) => "a flood from the start".to_owned(),
+            ("bad_after", _) => format!("a flood that starts at {}", number_text(value)),
+            ("honour_retry_after", Value::Bool(true)) => "users who obey Retry-After".to_owned(),
+            ("honour_retry_after", _) => "users who ignore Retry-After".to_owned(),
+            ("arrivals", Value::Choice("even")) => "evenly spaced requests".to_owned(),
+            ("arrivals", _) => "random arrivals".to_owned(),
+            ("burst", Value::Int(0)) => "no bursty user".to_owned(),
+            ("burst", Value::Int(size)) => {
+                format!(
+                    "a third user's burst of {}",
+                    count(size, "request", "requests")
+                )
+            }
+            ("burst_timing", Value::Choice("boundary")) => "a burst across a boundary".to_owned(),
+            ("burst_timing", Value::Choice("sweep")) => "repeated bursts".to_owned(),
+            ("burst_timing", _) => "a burst in mid-window".to_owned(),
+            ("latency", _) => format!("a message latency of {}", number_text(value)),
             _ => return None,
         })
     }
 
-    fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
-        let now = Report::of(after);
-        let before = before.map(Report::of);
-        // Compare with the earlier run only if it has the same kind of user, such as bursty or
-        // greedy.
-        let before = before.as_ref().filter(|before| before.user == now.user);
-        Runs { now: &now, before }.finding()
+    fn event(&self, command: &[&str]) -> Option<String> {
+        let sends_every = |user: User, time| {
+            Some(format!(
+                "{user} starts sending a request every {}",
+                interval(time)?
+            ))
+        };
+        Some(match *command {
+            // No node has a disk to lose.
+            ["restart", "server", _] => "the server restarts".to_owned(),
+            ["restart", name, _] => format!("{} restarts", User::named(name)?),
+            ["burst", name, "1"] => format!("{} sends an extra request", User::named(name)?),
+            ["burst", name, size] => format!("{} sends a burst of {size}", User::named(name)?),
+            ["burst", name] => format!("{} sends a burst", User::named(name)?),
+            ["rate", rate] => new_rate(&GREEDY.to_string(), rate)?,
+            ["bad-every", time] => sends_every(GREEDY, time)?,
+            ["good-every", time] => sends_every(GOOD, time)?,
+            _ => return None,
+        })
     }
-}
 
-/// The most telling thing about a run, besides how many requests passed.
-#[derive(Debug, PartialEq)]
-enum Feature {
-    /// The good user is rejected, or was in the earlier run.
-    GoodUser,
-    NoRejection,
-    /// More than a window's limit passes within a second, though a window lasts longer.
-    DoubleBurst,
-    /// Requests wait in a leaky bucket.
-    Queueing,
-    /// The user sends more or fewer requests than in the earlier run, which mainly changes how many
-    /// are rejected.
-    Demand,
-    BurstThenRate,
-}
+    fn node_title(&self, name: &str) -> Option<String> {
+        User::named(name).map(|user| user.to_string())
+    }
 
-/// The rate after the burst, in words.
-fn sustained(report: &Report) -> Option<String> {
-    let measured = report.sustained?;
-    let refill = report.quota.per_s;
-    let tolerance = match report.algorithm {
-        Algorithm::TokenBucket | Algorithm::LeakyBucket | Algorithm::Custom => BUCKET_TOLERANCE,
-        _ => WINDOW_TOLERANCE,
-    };
-    let is_refill = (measured / refill - 1.0).abs() <= tolerance;
-    let rounded = (measured * 10.0).round().max(1.0) / 10.0;
-    Some(number(if is_refill { refill } else { rounded }))
-}
-
-impl Runs<'_, Report> {
-    fn feature(&self) -> Feature {
-        let now = self.now;
-        let has_long_window = now.quota.window().as_secs_f64() >= 1.0;
-        let exceeds_limit = has_long_window && now.peak > u64::from(now.quota.capacity);
-        let is_demand_changed = self.before.is_some() && !self.is_same(|run| run.demanding.sent);
-        match now.algorithm {
-            _ if now.good.rejected > 0 => Feature::GoodUser,
-            _ if self.before.is_some_and(|run| run.good.rejected > 0) => Feature::GoodUser,
-            _ if is_demand_changed && now.burst.is_some() => Feature::Demand,
-            Algorithm::FixedWindow if exceeds_limit => Feature::DoubleBurst,
-            Algorithm::LeakyBucket if now.demanding.passed > 0 => Feature::Queueing,
-            _ if now.burst.is_none() => Feature::NoRejection,
-            _ => Feature::BurstThenRate,
+    fn measure(&self, lab: &Lab, _since: Time, figures: &mut Figures) {
+        let Report { users, waiting } = Report::of(lab);
+        // A leaky bucket admits a burst, but does not let it through as one.
+        let passes_bursts = lab.values().choice("algorithm") != "leaky-bucket";
+        for user in &users {
+            let name = |figure| format!("client.{}.{figure}", user.name);
+            figures.add(name("unanswered"), user.unanswered, "");
+            figures.add(name("admitted"), user.admitted, "");
+            figures.add(name("slowest_ms"), user.slowest, "ms");
+            if passes_bursts {
+                figures.add(name("peak_per_s"), user.peak, "");
+            }
+            if let Some(burst) = user.burst.filter(|_| passes_bursts) {
+                figures.add(name("burst"), burst, "");
+            }
+            if let Some(rate) = user.sustained {
+                figures.add(name("sustained_per_s"), rate, "1/s");
+            }
         }
-    }
-
-    fn finding(&self) -> Finding {
-        let now = self.now;
-        let user = &self.now.user;
-        let passed = format!(
-            "the {user} gets {} through{}",
-            counted(now.demanding.passed, "request", "requests"),
-            self.contrast(|run| run.demanding.passed)
+        let unanswered: u64 = users.iter().map(|user| user.unanswered).sum();
+        figures.add("unanswered", unanswered, "");
+        let slowest = users.iter().map(|user| user.slowest).max();
+        add_waiting(
+            figures,
+            waiting.count,
+            waiting.longest,
+            slowest.unwrap_or_default(),
         );
-        let (effect, detail) = match self.feature() {
-            Feature::GoodUser => {
-                let effect = format!(
-                    "the good user has {} rejected{}",
-                    counted(now.good.rejected, "request", "requests"),
-                    self.contrast(|run| run.good.rejected)
-                );
-                let is_crowded_out = now.is_shared && now.demanding.passed > now.good.passed;
-                let cause = (is_crowded_out && now.good.rejected > 0)
-                    .then(|| "so uses up most of the shared limit".to_owned());
-                (effect, sentence_of([Some(passed), cause]))
-            }
-            _ if now.demanding.sent == 0 => (format!("the {user} sends nothing"), String::new()),
-            Feature::NoRejection if 4 * now.demanding.passed < 3 * now.demanding.sent => {
-                let detail = "The limiter rejects none, but the others get no response.";
-                (passed, detail.to_owned())
-            }
-            Feature::NoRejection => {
-                let detail = "The limiter never has to reject it. Try a smaller capacity or \
-                              refill, or more frequent requests.";
-                (passed, detail.to_owned())
-            }
-            Feature::DoubleBurst => {
-                let effect = format!(
-                    "the {user} gets {} requests through in one second{}",
-                    grouped(now.peak),
-                    self.contrast(|run| run.peak)
-                );
-                let detail = format!(
-                    "The limit is {}, but the count resets at a window boundary. In all, {} pass{}.",
-                    grouped(now.quota.capacity.into()),
-                    grouped(now.demanding.passed),
-                    self.contrast(|run| run.demanding.passed)
-                );
-                (effect, detail)
-            }
-            Feature::Queueing => {
-                let latency = self.compared(|run| Some(seconds(run.latency)));
-                let latency = latency.unwrap_or_default();
-                let detail = format!(
-                    "Requests leave the queue evenly spaced, and the p95 latency is {latency}."
-                );
-                (passed, detail)
-            }
-            Feature::Demand => {
-                let rejected = format!(
-                    "it has {} rejected{}",
-                    grouped(now.demanding.rejected),
-                    self.contrast(|run| run.demanding.rejected)
-                );
-                let rate = sustained(now).map(|rate| format!("is held to about {rate} a second"));
-                (passed, sentence_of([Some(rejected), rate]))
-            }
-            Feature::BurstThenRate => (passed, self.burst_then_rate()),
-        };
-        Finding { effect, detail }
     }
 
-    fn burst_then_rate(&self) -> String {
-        if self.now.burst == Some(0) {
-            return "Even its first request is rejected.".to_owned();
-        }
-        if self.is_same(|run| (run.demanding, run.burst)) {
-            let advice = "The capacity sets its burst and the refill its rate, so try those.";
-            return advice.to_owned();
-        }
-        let burst = self.compared(|run| run.burst.map(grouped));
-        let burst = burst.map(|burst| format!("its first burst is {burst}"));
-        let rate = match sustained(self.now) {
-            Some(rate) => {
-                let contrast = instead_of(&rate, self.before.and_then(sustained));
-                format!("then it gets about {rate} a second{contrast}")
+    fn is_outcome(&self, figure: &str) -> bool {
+        // These depend on the window's length, or exist only for some algorithms.
+        let is_of_window = figure == "allowance" || figure.starts_with("passed_");
+        !is_of_window && !figure.ends_with(".peak_per_s")
+    }
+
+    fn findings(&self, runs: &Runs) -> Vec<Finding> {
+        findings::of(runs)
+    }
+
+    fn why_idle(&self, param: &str, figures: &Figures) -> Option<&'static str> {
+        let rejects = User::all(figures).any(|user| figures.has(&user.figure("rejected")));
+        let is_answered = !figures.has("unanswered") && !figures.has("timed_out");
+        Some(match param {
+            "burst_timing" if !figures.has("param.burst") => "there is no bursty user",
+            "algorithm" | "capacity" | "refill" | "key" | "honour_retry_after"
+                if is_answered && !rejects =>
+            {
+                "nobody is rejected either way"
             }
-            None => "hardly any pass after that".to_owned(),
-        };
-        sentence_of([burst, Some(rate)])
+            _ => return None,
+        })
     }
 }
 

@@ -12,6 +12,7 @@
 
 mod check;
 mod draw;
+mod false_requests;
 mod oracles;
 mod replication;
 mod trace;

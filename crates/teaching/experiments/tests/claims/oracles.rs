@@ -1,9 +1,13 @@
 //! Works out a run's figures again from its trace, with one module for each topic.
 
+mod breaker;
 mod bully;
 mod cluster;
 mod gossip;
 mod quorum;
+mod rate_limit;
+mod requests;
+mod service;
 mod sharding;
 
 use std::collections::BTreeMap;
@@ -45,6 +49,9 @@ pub fn facts(trace: &Trace, lab: &Lab) -> Facts {
         "quorum" => quorum::add(trace, &mut facts),
         "gossip" => gossip::add(trace, &mut facts),
         "bully" => bully::add(trace, &mut facts),
+        "service" => service::add(trace, &mut facts),
+        "rate-limit" => rate_limit::add(trace, &mut facts),
+        "breaker" => breaker::add(trace, &mut facts),
         _ => replayed(lab, &mut facts),
     }
     facts

@@ -1,5 +1,7 @@
 //! The first experiments with a load balancer.
 
+use faultline_systems::service::report::Report;
+
 use super::*;
 use crate::testing::{Trial, on_most_seeds};
 use crate::topics::requests::expect_sentences;
@@ -8,15 +10,19 @@ fn reports(trial: &Trial) -> [Report; 2] {
     [trial.before(), trial.after()].map(Report::of)
 }
 
+fn peaks(trial: &Trial) -> [u32; 2] {
+    trial.both("active_max").map(|peak| peak as u32)
+}
+
 /// Whether the headline, the chart and the sentence all give the run's peak queue length.
 fn shows_peaks(trial: &Trial) -> bool {
-    let [before, after] = reports(trial).map(|report| report.peak);
+    let [before, after] = trial.both("active_max");
     let chart = trial.view.stage.charts()[0];
     let points = chart.lines().iter().flat_map(|line| line.points());
     let top = points.fold(0.0, |top: f64, (_, length)| top.max(*length));
     let headline = trial.headline();
     chart.title() == "Queue length"
-        && top == f64::from(before.max(after))
+        && top == before.max(after)
         && headline.starts_with(&format!("{after} peak queue length"))
         && headline.contains(&format!("was {before}"))
         && trial.sentence.contains(&format!("instead of {before}"))
@@ -25,14 +31,13 @@ fn shows_peaks(trial: &Trial) -> bool {
 #[test]
 fn a_slow_servers_queue_grows_under_round_robin() {
     on_most_seeds("service", Changes::NONE, SLOW_SERVER, |trial| {
-        let [before, after] = reports(trial);
+        let [peak, _] = peaks(trial);
+        let [_, after] = reports(trial);
         let lengths: Vec<u32> = after.queues.iter().map(|queue| queue.last).collect();
-        before.timed_out == 0
-            && lengths[0] >= 4 * before.peak
-            && lengths[1].max(lengths[2]) <= before.peak
-            && trial
-                .sentence
-                .contains("the queue at server 1 keeps growing")
+        trial.both("timeouts")[0] == 0.0
+            && lengths[0] >= 4 * peak
+            && lengths[1].max(lengths[2]) <= peak
+            && trial.sentence.contains("he queue at server 1 grows to")
             && shows_peaks(trial)
     });
 }
@@ -40,11 +45,12 @@ fn a_slow_servers_queue_grows_under_round_robin() {
 #[test]
 fn least_connections_keeps_a_slow_servers_queue_short() {
     on_most_seeds("service", SLOW_SERVER, LEAST_CONNECTIONS, |trial| {
-        let [before, after] = reports(trial);
-        3 * after.peak <= before.peak
-            && after.queues[0].share < 0.2
-            && trial.sentence.contains("no queue keeps growing")
-            && trial.sentence.contains("Server 1 gets only")
+        let [before, after] = peaks(trial);
+        let share = reports(trial)[1].queues[0].share;
+        3 * after <= before
+            && share < 0.2
+            && trial.sentence.contains("he longest queue holds")
+            && trial.sentence.contains("Server 1 gets")
             && shows_peaks(trial)
     });
 }
@@ -52,10 +58,13 @@ fn least_connections_keeps_a_slow_servers_queue_short() {
 #[test]
 fn every_queue_grows_above_the_total_capacity() {
     on_most_seeds("service", Changes::NONE, OVERLOAD, |trial| {
-        let [before, after] = reports(trial);
-        after.queues.iter().all(|queue| queue.last > before.peak)
-            && trial.sentence.contains("every queue keeps growing")
-            && trial.sentence.contains("only 8.8 requests a second")
+        let [peak, _] = peaks(trial);
+        reports(trial)[1]
+            .queues
+            .iter()
+            .all(|queue| queue.last > peak)
+            && trial.sentence.contains("very queue grows")
+            && trial.sentence.contains("only 8.8 a second")
             && shows_peaks(trial)
     });
 }
@@ -66,7 +75,7 @@ fn another_server_drains_the_queues() {
         let [before, after] = reports(trial);
         let backlog = |run: &Report| run.queues.iter().map(|queue| queue.last).sum::<u32>();
         2 * backlog(&after) < backlog(&before)
-            && trial.sentence.contains("the queues drain again")
+            && trial.sentence.contains("he queues drain again")
             && shows_peaks(trial)
     });
 }
@@ -75,10 +84,10 @@ fn another_server_drains_the_queues() {
 fn random_picks_give_longer_queues_with_the_same_shares() {
     for baseline in [Changes::NONE, NEAR_CAPACITY] {
         on_most_seeds("service", baseline, RANDOM, |trial| {
-            let [before, after] = reports(trial);
-            after.peak > before.peak
-                && trial.sentence.contains("the longest queue holds")
-                && trial.sentence.contains("about equal shares")
+            let [before, after] = peaks(trial);
+            after > before
+                && trial.sentence.contains("he longest queue holds")
+                && trial.sentence.contains("Each server gets")
                 && shows_peaks(trial)
         });
     }
@@ -88,11 +97,13 @@ fn random_picks_give_longer_queues_with_the_same_shares() {
 fn one_server_takes_everything_without_a_balancer() {
     let change = Changes::params(&[("policy", "none")]);
     on_most_seeds("service", Changes::NONE, change, |trial| {
-        let [before, after] = reports(trial);
-        let expected = "With no load balancer, server 1 takes every request";
-        after.peak > 5 * before.peak
-            && after.queues[1..].iter().all(|queue| queue.peak == 0)
-            && trial.sentence.contains(expected)
+        let [before, after] = peaks(trial);
+        after > 5 * before
+            && reports(trial)[1].queues[1..]
+                .iter()
+                .all(|queue| queue.peak == 0)
+            && trial.sentence.contains("With no load balancer, ")
+            && trial.sentence.contains("erver 1 takes every request")
             && shows_peaks(trial)
     });
 }
@@ -127,11 +138,99 @@ fn other_traffic_is_described_by_what_its_headline_counts() {
     let doubled = Changes::commands(&[(0, "size 2 2")]);
     for (baseline, expected) in [
         (Changes::params(&[("discipline", "sharing")]), "p95 latency"),
-        (Changes::params(&[("arrivals", "closed")]), "throughput"),
+        (
+            Changes::params(&[("arrivals", "closed")]),
+            "requests succeed",
+        ),
         (Changes::params(&[("arrivals", "none")]), "no request"),
     ] {
         let sentence = Trial::new("service", baseline, doubled, None).sentence;
         let effect = sentence.split(". ").next().unwrap();
         assert!(effect.contains(expected), "{sentence}");
     }
+}
+
+#[test]
+fn a_longer_timeout_does_not_hide_a_hung_server() {
+    let hung = Changes {
+        params: &[("health_check", "0s")],
+        commands: &[(4_000, "pause 3")],
+    };
+    let patient = Changes::params(&[("timeout", "30s")]);
+    let trial = Trial::new("service", hung, patient, None);
+    // A third of the requests from 4 s to 25 s, at 5 a second.
+    let [_, unanswered] = trial.both("unanswered");
+    assert!((28.0..=42.0).contains(&unanswered), "{unanswered}");
+    trial.assert_says(&format!("30 s, {unanswered} requests are left unanswered"));
+    assert!(!trial.sentence.contains("p95"), "{}", trial.sentence);
+    assert!(
+        trial
+            .headline()
+            .starts_with(&format!("{unanswered} unanswered"))
+    );
+    let lines = trial.view.stage.charts()[0].lines();
+    let line = lines
+        .iter()
+        .find(|line| line.label() == "Unanswered")
+        .unwrap();
+    assert_eq!(line.points().last().unwrap().1, unanswered);
+}
+
+#[test]
+fn only_requests_that_hang_are_bad_news() {
+    let healthy = Trial::new("service", Changes::NONE, LEAST_CONNECTIONS, None);
+    assert!(healthy.both("waiting")[1] > 0.0);
+    healthy.assert_says("connections, the longest queue");
+    let late = Changes::commands(&[(26_000, "pause balancer")]);
+    Trial::new("service", Changes::NONE, late, None).assert_says("requests still waiting");
+}
+
+#[test]
+fn an_idle_setting_says_why() {
+    let alone = Changes::params(&[("nodes", "1"), ("rate", "2.5")]);
+    for (change, reason) in [
+        (LEAST_CONNECTIONS, "there is only one server to choose"),
+        (RANDOM, "there is only one server to choose"),
+        (Changes::params(&[("pause", "2s")]), "only a closed loop"),
+        (Changes::params(&[("window", "2s")]), "the window only sets"),
+        (
+            Changes::params(&[("cores", "2")]),
+            "every worker has a core",
+        ),
+        (
+            Changes::params(&[("slow_node", "1000")]),
+            "there is no server 1,000",
+        ),
+    ] {
+        let trial = Trial::new("service", alone, change, None);
+        trial.assert_says(&format!("This makes no difference here, because {reason}"));
+    }
+}
+
+#[test]
+fn rejections_come_first_when_health_checks_remove_every_server() {
+    for change in [
+        Changes::params(&[("latency", "1s")]),
+        Changes::params(&[("latency", "700ms")]),
+    ] {
+        let trial = Trial::new("service", Changes::NONE, change, None);
+        let [_, rejected] = trial.both("refused");
+        trial.assert_says(&format!(
+            "s, {rejected} requests are rejected instead of none, because the health checks \
+             remove every server"
+        ));
+        assert!(trial.headline().contains(&format!("{rejected} rejected")));
+    }
+}
+
+#[test]
+fn a_larger_server_is_credited_with_its_share_of_the_whole_run() {
+    let larger = Changes::commands(&[(0, "size 1 2")]);
+    let weighted = Changes::params(&[("policy", "weighted")]);
+    let trial = Trial::new("service", larger, weighted, None);
+    let percent = (reports(&trial)[1].queues[0].share * 100.0).round();
+    assert!((42.0..=58.0).contains(&percent), "{percent}");
+    trial.assert_says(&format!(
+        "Server 1 gets {percent}% of all requests instead of 3"
+    ));
 }

@@ -1,5 +1,7 @@
 //! The first experiments with a circuit breaker.
 
+use faultline_systems::panels::seconds;
+
 use super::*;
 use crate::testing::{Trial, on_most_seeds};
 use crate::topics::requests::expect_sentences;
@@ -14,12 +16,12 @@ fn a_breaker_saves_the_wait_for_a_hanging_server_and_spares_it_requests() {
         let [before, after] = reports(trial);
         let [long, short] = [&before, &after].map(|report| report.waited.unwrap());
         let [was, is] = [long, short].map(|waited| seconds(waited).replace('\u{a0}', " "));
-        let spared = after.rejected - after.rejected_while_up;
+        let [_, spared] = trial.both("rejected_in_outage");
         short * 2 <= long
-            && spared > 10
+            && spared > 10.0
             && trial
                 .sentence
-                .contains(&format!("wastes {is} instead of {was}"))
+                .contains(&format!("wasting {is} instead of {was}"))
             && trial
                 .sentence
                 .contains(&format!("server {spared} requests"))
@@ -43,11 +45,13 @@ fn a_threshold_of_one_opens_although_most_requests_would_succeed() {
     on_most_seeds("breaker", FLAKY, THRESHOLD_1, |trial| {
         let [before, after] = reports(trial);
         let needless = format!("{} rejected with the server up", after.rejected_while_up);
-        after.opened_while_up > before.opened_while_up
+        let [_, percent] = trial.both("stray_errors_percent").map(f64::round);
+        percent < 50.0
+            && after.opened_while_up > before.opened_while_up
             && after.rejected_while_up > before.rejected_while_up
             && trial
                 .sentence
-                .contains("although 80% of requests would succeed")
+                .contains(&format!("although they hit only {percent}% of requests"))
             && trial.headline().contains(&needless)
     });
 }
@@ -94,5 +98,32 @@ fn the_sentence_is_well_formed_at_the_ends_of_the_settings() {
             Changes::commands(&[(0, "crash client")]),
             Changes::commands(&[(0, "crash server")]),
         ],
+    );
+}
+
+#[test]
+fn choosing_an_outage_replaces_the_playgrounds_own() {
+    let short = Changes::params(&[("outage", "short")]);
+    let trial = Trial::new("breaker", NO_BREAKER, short, None);
+    // The client makes a request about every 0.6 s, for 15.5 s and then for 3 s.
+    let [before, after] = trial.both("attempts_failed");
+    assert!((24.0..=28.0).contains(&before) && (4.0..=6.0).contains(&after));
+    trial.assert_says(&format!(
+        "from 5 to 8 s, {after} requests are sent in vain instead of {before}"
+    ));
+    let none = Changes::params(&[("outage", "none")]);
+    Trial::new("breaker", Changes::NONE, none, None).assert_says("none fails");
+}
+
+#[test]
+fn a_longer_timeout_does_not_hide_a_frozen_server() {
+    let frozen = Changes::commands(&[(1_000, "pause server")]);
+    let patient = Changes::params(&[("timeout", "60s")]);
+    let trial = Trial::new("breaker", frozen, patient, None);
+    trial.assert_says("60 s, one request is left unanswered");
+    assert!(
+        trial.headline().contains("1 unanswered"),
+        "{}",
+        trial.headline()
     );
 }

@@ -4,31 +4,27 @@ use super::*;
 use crate::testing::{Trial, on_most_seeds};
 use crate::topics::requests::expect_sentences;
 
-fn reports(trial: &Trial) -> [Report; 2] {
-    [trial.before(), trial.after()].map(Report::of)
-}
-
 /// Whether the headline gives both runs' totals.
 fn shows_totals(trial: &Trial) -> bool {
-    let [before, after] = reports(trial).map(|report| report.demanding.passed);
+    let [before, after] = trial.both("client.bad.allowed");
     let headline = trial.headline();
     headline.starts_with(&format!("{after} passed")) && headline.contains(&format!("was {before}"))
 }
 
-fn ratio_of_rates(trial: &Trial) -> f64 {
-    let [before, after] = reports(trial).map(|report| report.sustained.unwrap());
-    after / before
+fn rates(trial: &Trial) -> [f64; 2] {
+    trial.both("client.bad.sustained_per_s")
 }
 
 #[test]
 fn a_larger_bucket_passes_a_larger_burst_and_then_the_same_rate() {
     on_most_seeds("rate-limit", SMALL_BUCKET, LARGE_BUCKET, |trial| {
-        let [before, after] = reports(trial).map(|report| report.burst.unwrap());
+        let [before, after] = trial.both("client.bad.burst");
+        let [earlier_rate, rate] = rates(trial);
         let expected =
-            format!("burst is {after} instead of 1, and then it gets about 1 a second, as before");
-        before == 1
-            && after >= 50
-            && (ratio_of_rates(trial) - 1.0).abs() < 0.15
+            format!("burst is {after} instead of 1, and then it gets {rate:.1} a second");
+        before == 1.0
+            && after >= 50.0
+            && (rate / earlier_rate - 1.0).abs() < 0.15
             && trial.sentence.contains(&expected)
             && shows_totals(trial)
     });
@@ -37,8 +33,11 @@ fn a_larger_bucket_passes_a_larger_burst_and_then_the_same_rate() {
 #[test]
 fn twice_the_refill_gives_twice_the_sustained_rate() {
     on_most_seeds("rate-limit", Changes::NONE, DOUBLE_REFILL, |trial| {
-        (ratio_of_rates(trial) - 2.0).abs() < 0.15
-            && trial.sentence.contains("about 2 a second instead of 1")
+        let [before, after] = rates(trial);
+        (after / before - 2.0).abs() < 0.15
+            && trial
+                .sentence
+                .contains(&format!("{after:.1} a second instead of {before:.1}"))
             && shows_totals(trial)
     });
 }
@@ -46,26 +45,26 @@ fn twice_the_refill_gives_twice_the_sustained_rate() {
 #[test]
 fn a_fixed_window_passes_up_to_twice_its_limit_across_a_boundary() {
     let default_trial = on_most_seeds("rate-limit", Changes::NONE, FIXED_WINDOW, |trial| {
-        let [before, after] = reports(trial).map(|report| report.peak);
-        let expected = format!("gets {after} requests through in one second instead of {before}");
-        before <= 6
-            && (9..=10).contains(&after)
+        let [before, after] = trial.both("client.bad.peak_per_s");
+        let expected = format!("gets {after} through in one second instead of {before}");
+        before <= 6.0
+            && (9.0..=10.0).contains(&after)
             && trial.sentence.contains(&expected)
             && trial.sentence.contains("window boundary")
             && trial
                 .headline()
                 .contains(&format!("at most {after} passed"))
     });
-    assert_eq!(Report::of(default_trial.after()).peak, 10);
+    assert_eq!(default_trial.both("client.bad.peak_per_s")[1], 10.0);
 }
 
 #[test]
 fn a_shared_bucket_rejects_the_good_user_too() {
     on_most_seeds("rate-limit", Changes::NONE, SHARED, |trial| {
-        let [before, after] = reports(trial).map(|report| report.good.rejected);
-        let expected = format!("the good user has {after} requests rejected instead of 0");
-        before == 0
-            && after >= 2
+        let [before, after] = trial.both("client.good.rejected");
+        let expected = format!("the good user has {after} requests rejected instead of none");
+        before == 0.0
+            && after >= 2.0
             && trial.sentence.contains(&expected)
             && trial
                 .headline()
@@ -76,8 +75,8 @@ fn a_shared_bucket_rejects_the_good_user_too() {
 #[test]
 fn a_leaky_bucket_makes_requests_wait() {
     on_most_seeds("rate-limit", Changes::NONE, LEAKY, |trial| {
-        let [before, after] = reports(trial).map(|report| report.latency);
-        after > before * 5 && trial.sentence.contains("evenly spaced")
+        let [before, after] = trial.both("latency_ms_p95");
+        after > before * 5.0 && trial.sentence.contains("It waits up to")
     });
 }
 
@@ -110,7 +109,87 @@ fn every_algorithm_sustains_the_same_rate() {
     let sliding_counter = Changes::params(&[("algorithm", "sliding-counter")]);
     for change in [FIXED_WINDOW, LEAKY, sliding_log, sliding_counter] {
         on_most_seeds("rate-limit", Changes::NONE, change, |trial| {
-            sustained(&Report::of(trial.after())).as_deref() == Some("1")
+            // A window passes requests in clumps, and the end of the run may cut the last one short.
+            let tolerance = if change == LEAKY { 0.12 } else { 0.3 };
+            (rates(trial)[1] - 1.0).abs() <= tolerance
         });
     }
+}
+
+#[test]
+fn the_sustained_rate_is_measured_and_never_the_setting() {
+    let counter = Changes::params(&[("algorithm", "sliding-counter")]);
+    let trial = Trial::new(
+        "rate-limit",
+        counter,
+        Changes::params(&[("refill", "10")]),
+        None,
+    );
+    let [_, rate] = rates(&trial);
+    assert!((7.5..8.5).contains(&rate), "{rate}");
+    trial.assert_says(&format!("it gets {rate:.1} a second"));
+    // The greedy user sends only 10 a second.
+    for window in [counter, FIXED_WINDOW] {
+        let trial = Trial::new(
+            "rate-limit",
+            window,
+            Changes::params(&[("refill", "11")]),
+            None,
+        );
+        let figures = Figures::of(trial.after(), Time::ZERO);
+        let rate = figures
+            .get("client.bad.sustained_per_s")
+            .and_then(|rate| rate.number());
+        assert!(rate.is_none_or(|rate| rate <= 10.1), "{rate:?}");
+        assert!(!trial.sentence.contains("gets 11"), "{}", trial.sentence);
+    }
+}
+
+#[test]
+fn a_leaky_bucket_is_described_by_the_delay_of_the_user_concerned() {
+    let token_bucket = Changes::params(&[("algorithm", "token-bucket")]);
+    let trial = Trial::new("rate-limit", LEAKY, token_bucket, None);
+    let [before, after] = trial
+        .both("client.bad.slowest_ms")
+        .map(|millis| millis / 1e3);
+    assert!(before > 4.0 && after < 0.4);
+    trial.assert_says(&format!(
+        "waits up to {after:.1} s for a response instead of {before:.1} s"
+    ));
+    assert!(
+        !trial.sentence.contains("5, as before"),
+        "{}",
+        trial.sentence
+    );
+
+    let burst = Changes::commands(&[(10_000, "burst good")]);
+    let trial = Trial::new("rate-limit", LEAKY, burst, None);
+    let [_, delay] = trial
+        .both("client.good.slowest_ms")
+        .map(|millis| millis / 1e3);
+    trial.assert_says("When the good user sends a burst at 10 s, ");
+    trial.assert_says(&format!("waits up to {delay:.1} s"));
+    assert!(
+        delay > 3.0 && !trial.sentence.contains("greedy"),
+        "{}",
+        trial.sentence
+    );
+}
+
+#[test]
+fn the_sentence_and_the_headline_agree_on_a_very_slow_network() {
+    let slow = Changes::params(&[("latency", "10s")]);
+    let trial = Trial::new("rate-limit", Changes::NONE, slow, None);
+    let [passed, rejected, unanswered] =
+        ["allowed", "rejected", "unanswered"].map(|name| trial.both(&GREEDY.figure(name))[1]);
+    assert!(unanswered > 80.0, "{unanswered}");
+    trial.assert_says(&format!("{unanswered} requests unanswered"));
+    assert!(!trial.sentence.contains("burst"), "{}", trial.sentence);
+    let headline = trial.headline();
+    let total = passed + rejected + unanswered;
+    assert!(headline.starts_with(&format!("{passed} passed, of the greedy user's {total};")));
+    assert!(
+        headline.contains(&format!("{unanswered} unanswered")),
+        "{headline}"
+    );
 }

@@ -1,0 +1,152 @@
+//! The rate limiter's figures.
+
+use std::collections::BTreeMap;
+
+use faultline_sim::{Span, Time};
+
+use super::Facts;
+use super::requests::{Open, add_waiting, effects, field, node};
+use crate::trace::Trace;
+
+const TIMEOUT: Span = Span::from_secs(5);
+/// The chart's second moves in steps of this many nanoseconds.
+const STEP_NS: u64 = 100_000_000;
+
+/// What one user saw.
+#[derive(Default)]
+struct User<'a> {
+    open: Open<'a>,
+    sent: usize,
+    allowed: usize,
+    rejected: usize,
+    timed_out: usize,
+    slowest: Span,
+}
+
+impl<'a> User<'a> {
+    fn of(trace: &'a Trace, name: &str) -> Self {
+        let mut user = Self::default();
+        // A response still counts if it comes after the timeout.
+        let mut expired = BTreeMap::new();
+        for entry in trace.entries.iter().filter(|entry| node(entry) == name) {
+            match (entry.kind, &*entry.label) {
+                ("sent", _) => {
+                    user.sent += 1;
+                    user.open
+                        .0
+                        .insert(field::<u32>(entry, "number").unwrap(), entry);
+                }
+                ("delivered", response) => {
+                    let number = field::<u32>(entry, "number").unwrap();
+                    match user
+                        .open
+                        .0
+                        .remove(&number)
+                        .or_else(|| expired.remove(&number))
+                    {
+                        Some(sent) if response == "OK" => {
+                            user.allowed += 1;
+                            user.slowest = user.slowest.max(entry.at.since(sent.at));
+                        }
+                        Some(_) => user.rejected += 1,
+                        None => {}
+                    }
+                }
+                ("timer_fired", "Timeout") => {
+                    let given_up = user.open.expire(entry.at, TIMEOUT);
+                    user.timed_out += given_up.len();
+                    expired.extend(given_up);
+                    // A client remembers only so many of those.
+                    while expired.len() > 4_096 {
+                        expired.pop_first();
+                    }
+                }
+                ("restarted", _) => {
+                    user.open.0.clear();
+                    expired.clear();
+                }
+                _ => {}
+            }
+        }
+        user
+    }
+}
+
+pub fn add(trace: &Trace, facts: &mut Facts) {
+    let names: Vec<&str> = trace.of_kind("started").map(node).skip(1).collect();
+    let users: Vec<User> = names.iter().map(|name| User::of(trace, name)).collect();
+    let unanswered =
+        |user: &User| user.sent - user.allowed - user.rejected - user.open.in_flight(trace.end);
+    for (name, user) in names.iter().zip(&users) {
+        for (figure, count) in [
+            ("sent", user.sent),
+            ("allowed", user.allowed),
+            ("rejected", user.rejected),
+            ("unanswered", unanswered(user)),
+        ] {
+            facts.add(&format!("client.{name}.{figure}"), count);
+        }
+        facts.add(&format!("client.{name}.slowest_ms"), user.slowest);
+        let admitted = add_decisions(trace, name, facts);
+        // The headline and the first chart are about the last user.
+        facts.headline = Some(format!("client.{name}.allowed"));
+        let is_leaky = trace.values.choice("algorithm") == "leaky-bucket";
+        let label = if is_leaky { "Accepted" } else { "Passed" };
+        let step = trace.end.as_nanos() / STEP_NS;
+        let last = in_second_to(&admitted, step).max(
+            step.checked_sub(1)
+                .map_or(0, |step| in_second_to(&admitted, step)),
+        );
+        facts.last_points = vec![(label.to_owned(), last as f64)];
+    }
+    facts.add("unanswered", users.iter().map(unanswered).sum::<usize>());
+    facts.add(
+        "timed_out",
+        users.iter().map(|user| user.timed_out).sum::<usize>(),
+    );
+    let waits = Vec::from_iter(users.iter().flat_map(|user| user.open.waits(trace.end)));
+    add_waiting(
+        facts,
+        &waits,
+        users.iter().map(|user| user.slowest).max().unwrap(),
+    );
+}
+
+/// How many of some sorted times fall in a step, or in the nine before it.
+fn in_second_to(times: &[Time], step: u64) -> usize {
+    let before = |step: u64| times.partition_point(|at| at.as_nanos() / STEP_NS < step);
+    before(step + 1) - before(step.saturating_sub(9))
+}
+
+/// Adds what the server decided on a user's requests, and returns when it admitted them.
+fn add_decisions(trace: &Trace, name: &str, facts: &mut Facts) -> Vec<Time> {
+    let mut admitted = Vec::new();
+    let mut burst = None;
+    let requests = trace
+        .of_kind("delivered")
+        .filter(|entry| entry.peer.as_deref() == Some(name));
+    for request in requests {
+        if effects(trace, request).any(|effect| &*effect.label == "TooManyRequests") {
+            burst.get_or_insert(admitted.len());
+        } else {
+            admitted.push(request.at);
+        }
+    }
+    facts.add(&format!("client.{name}.admitted"), admitted.len());
+    let peaks = admitted
+        .iter()
+        .map(|at| in_second_to(&admitted, at.as_nanos() / STEP_NS));
+    facts.add(
+        &format!("client.{name}.peak_per_s"),
+        peaks.max().unwrap_or(0),
+    );
+    if let Some(burst) = burst {
+        facts.add(&format!("client.{name}.burst"), burst);
+        let start = admitted[..burst].last().copied().unwrap_or_default();
+        if let Some(last) = admitted[burst..].last() {
+            let rate = (admitted.len() - burst) as f64 / last.since(start).as_secs_f64();
+            facts.add(&format!("client.{name}.sustained_per_s"), rate);
+        }
+    }
+    admitted
+}

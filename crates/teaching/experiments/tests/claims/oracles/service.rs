@@ -1,0 +1,393 @@
+//! The load balancer's figures.
+
+use faultline_sim::{Span, Time};
+use faultline_systems::LogEntry;
+
+use super::Facts;
+use super::requests::{Open, add_waiting, cause, effects, field, node, percentile};
+use crate::trace::Trace;
+
+/// The precision of the system's histograms.
+const PERCENTILE_TOLERANCE: f64 = 0.02;
+
+/// What became of the client's requests.
+#[derive(Default)]
+struct Client<'a> {
+    open: Open<'a>,
+    sent: usize,
+    ok: usize,
+    misses: usize,
+    refused: usize,
+    refused_by_balancer: usize,
+    timeouts: usize,
+    slowest: Span,
+    /// When each generated request ended, how long it took, and whether it got a response.
+    latencies: Vec<(Time, Span, bool)>,
+    last_manual: &'a str,
+    /// The most requests in progress that a response reported.
+    active_max: usize,
+}
+
+impl<'a> Client<'a> {
+    fn of(trace: &'a Trace) -> Self {
+        let mut client = Self::default();
+        for entry in trace.entries.iter().filter(|entry| node(entry) == "client") {
+            match (entry.kind, &*entry.label) {
+                ("sent", _) => {
+                    client.sent += 1;
+                    client
+                        .open
+                        .0
+                        .insert(field::<u32>(entry, "request").unwrap(), entry);
+                }
+                ("delivered", _) => {
+                    if let Some(sent) = client
+                        .open
+                        .0
+                        .remove(&field::<u32>(entry, "request").unwrap())
+                    {
+                        client.on_response(entry, entry.at.since(sent.at));
+                        client.end(trace, sent, entry.at, &entry.label);
+                    }
+                }
+                ("timer_fired", "GiveUp") => {
+                    for (_, sent) in client.open.expire(entry.at, trace.values.span("timeout")) {
+                        client.timeouts += 1;
+                        client.end(trace, sent, entry.at, "timed out");
+                    }
+                }
+                ("restarted", _) => client.open.0.clear(),
+                _ => {}
+            }
+        }
+        client
+    }
+
+    fn on_response(&mut self, response: &LogEntry, latency: Span) {
+        self.slowest = self.slowest.max(latency);
+        let active: usize = field(response, "active").unwrap();
+        match &*response.label {
+            "200" => self.ok += 1,
+            "404" => self.misses += 1,
+            _ => {
+                self.refused += 1;
+                // A server that rejects a request reports at least one in progress.
+                self.refused_by_balancer += usize::from(active == 0);
+                return;
+            }
+        }
+        self.active_max = self.active_max.max(active);
+    }
+
+    fn end(&mut self, trace: &Trace, sent: &LogEntry, at: Time, outcome: &'a str) {
+        let origin = cause(trace, sent).unwrap();
+        if origin.kind == "command" && origin.label == sent.label {
+            self.last_manual = outcome;
+        } else if outcome != "503" {
+            self.latencies
+                .push((at, at.since(sent.at), outcome != "timed out"));
+        }
+    }
+}
+
+#[derive(Default)]
+struct Server {
+    name: String,
+    is_down: bool,
+    is_paused: bool,
+    size: f64,
+    slowness: f64,
+    /// The load factor and the workers that it was launched with.
+    launched: Option<(i64, i64)>,
+    assigned: usize,
+    recently_assigned: usize,
+    length: usize,
+    /// Its longest queue since it last started, and ever.
+    peak: usize,
+    all_time_peak: usize,
+    first_removal: Option<Time>,
+}
+
+fn servers(trace: &Trace, is_balanced: bool) -> Vec<Server> {
+    let router = if is_balanced { "balancer" } else { "client" };
+    let mut servers: Vec<Server> = Vec::new();
+    for entry in &trace.entries {
+        let removed = entry
+            .label
+            .split_once(" is out")
+            .filter(|_| entry.kind == "noted");
+        let name = match (entry.kind, removed) {
+            (_, Some((subject, _))) => subject.trim_start_matches("Node "),
+            ("sent", _) if node(entry) == router => entry.peer.as_deref().unwrap(),
+            _ => node(entry),
+        };
+        if name.parse::<u32>().is_err() {
+            continue;
+        }
+        let Some(server) = servers.iter_mut().find(|server| server.name == name) else {
+            assert_eq!(entry.kind, "started");
+            servers.push(Server {
+                name: name.to_owned(),
+                size: 1.0,
+                slowness: 1.0,
+                ..Server::default()
+            });
+            continue;
+        };
+        match (entry.kind, &*entry.label) {
+            _ if removed.is_some() => _ = server.first_removal.get_or_insert(entry.at),
+            ("sent", label) if node(entry) == router => {
+                let is_request = label != "Check";
+                server.assigned += usize::from(is_request);
+                server.recently_assigned += usize::from(is_request && is_recent(trace, entry.at));
+            }
+            ("delivered", "Put" | "Get")
+                if !effects(trace, entry).any(|reply| &*reply.label == "503") =>
+            {
+                server.length += 1;
+                server.peak = server.peak.max(server.length);
+                server.all_time_peak = server.all_time_peak.max(server.length);
+            }
+            ("sent", _) if field::<String>(entry, "key").is_some() => server.length -= 1,
+            ("crashed", _) => (server.is_down, server.length) = (true, 0),
+            ("restarted", _) => {
+                (server.is_down, server.is_paused, server.launched) = (false, false, None);
+                (server.length, server.peak) = (0, 0);
+            }
+            ("paused" | "resumed", _) => server.is_paused = entry.kind == "paused",
+            ("slowed", text) => server.slowness = text.rsplit(' ').next().unwrap().parse().unwrap(),
+            (_, "Resize") => server.size = field(entry, "size").unwrap(),
+            ("command", "Launch") => {
+                server.launched = field(entry, "load factor").zip(field(entry, "workers"))
+            }
+            _ => {}
+        }
+    }
+    servers
+}
+
+/// The service time at a load factor, in seconds, as the setting's help gives it.
+fn work(load_factor: i64) -> f64 {
+    match load_factor {
+        0 => 0.001,
+        _ => 0.001 + 0.885 * std::f64::consts::GOLDEN_RATIO.powi(load_factor as i32 - 35),
+    }
+}
+
+impl Server {
+    fn workers(&self, trace: &Trace) -> i64 {
+        self.launched
+            .map_or(trace.values.int("workers"), |(_, workers)| workers)
+    }
+
+    fn speed(&self, trace: &Trace) -> f64 {
+        let is_chosen = self.name == trace.values.int("slow_node").to_string();
+        let configured = trace.values.int(if is_chosen {
+            "slow_load_factor"
+        } else {
+            "load_factor"
+        });
+        let own = self
+            .launched
+            .map_or(configured, |(load_factor, _)| load_factor);
+        let speed = work(trace.values.int("load_factor")) / work(own) * self.size / self.slowness;
+        if self.is_down || self.is_paused {
+            0.0
+        } else {
+            speed
+        }
+    }
+
+    fn capacity(&self, trace: &Trace) -> f64 {
+        let parallel = self.workers(trace).min(trace.values.int("cores")) as f64;
+        parallel * self.speed(trace) / work(trace.values.int("load_factor"))
+    }
+}
+
+pub fn add(trace: &Trace, facts: &mut Facts) {
+    let is_balanced = trace.values.choice("policy") != "none";
+    let client = Client::of(trace);
+    let servers = servers(trace, is_balanced);
+    let answered = client.ok + client.misses + client.refused;
+    let unanswered = client.sent - answered - client.timeouts - client.open.in_flight(trace.end);
+    let peaks = servers.iter().map(|server| server.all_time_peak);
+    let peak = peaks.fold(client.active_max, usize::max);
+    for (name, count) in [
+        ("requests_sent", client.sent),
+        ("requests_ok", client.ok),
+        ("misses", client.misses),
+        ("refused", client.refused),
+        ("refused_by_balancer", client.refused_by_balancer),
+        ("timeouts", client.timeouts),
+        ("answered", answered),
+        ("unanswered", unanswered),
+        ("active_max", peak),
+        ("servers", servers.len()),
+    ] {
+        facts.add(name, count);
+    }
+    facts.add("answer", client.last_manual);
+    facts.add(
+        "sent_per_s",
+        client.sent as f64 / trace.end.as_secs_f64().max(f64::EPSILON),
+    );
+    add_waiting(
+        facts,
+        &Vec::from_iter(client.open.waits(trace.end)),
+        client.slowest,
+    );
+    let removals = || servers.iter().filter_map(|server| server.first_removal);
+    facts.add("servers_removed", removals().count());
+    if let Some(first) = removals().filter(|at| *at >= trace.since).min() {
+        facts.add("removed_after_ms", first.since(trace.since));
+    }
+    add_queues(trace, &servers, is_balanced, facts);
+    add_shares(trace, &servers, facts);
+    let has_recent = add_latencies(trace, &client, facts);
+
+    let queued: usize = servers.iter().map(|server| server.length).sum();
+    let has_crash = servers.len() <= 12 && servers.iter().any(|server| server.is_down);
+    let mostly_fail = client.timeouts + client.refused > client.ok
+        && (peak as i64) < trace.values.int("workers") + 4;
+    let failures = [
+        ("timeouts", "Timed out", client.timeouts),
+        ("refused", "Rejected", client.refused),
+        ("unanswered", "Unanswered", unanswered),
+    ];
+    let commonest = failures
+        .iter()
+        .rev()
+        .max_by_key(|(.., count)| *count)
+        .unwrap()
+        .0;
+    let latency = |name: &str| {
+        let recent = if has_recent { "recent_" } else { "" };
+        (!client.latencies.is_empty()).then(|| format!("{recent}latency_ms_{name}"))
+    };
+    let (shown, headline) = match trace.values.choice("arrivals") {
+        "none" => ("answers", Some("answered".to_owned())),
+        "closed" if servers.len() == 1 => ("median", latency("p50")),
+        "closed" => ("throughput", Some("throughput_per_s".to_owned())),
+        _ if has_crash || unanswered > queued || mostly_fail => {
+            ("failures", Some(commonest.to_owned()))
+        }
+        _ if trace.values.choice("discipline") == "fifo" => {
+            ("queues", Some("active_max".to_owned()))
+        }
+        _ => ("tail", latency("p95")),
+    };
+    facts.add("headline_shows", shown);
+    // The line-up has a headline and a chart of its own, about the latest requests.
+    if trace.values.bool("line_up") {
+        return;
+    }
+    facts.headline = headline;
+    let mut last_point =
+        |label: &str, value: f64| facts.last_points.push((label.to_owned(), value));
+    match shown {
+        "failures" if client.refused + unanswered > 0 => {
+            for (_, label, count) in failures.into_iter().filter(|(.., count)| *count > 0) {
+                last_point(label, count as f64);
+            }
+        }
+        "tail" if has_recent => {
+            let recent = recent(trace, &client).map(|(_, latency, _)| *latency);
+            last_point("p95", percentile(recent, 0.95).as_secs_f64());
+        }
+        "queues" if servers.len() > 5 => {
+            last_point("Average", queued as f64 / servers.len() as f64)
+        }
+        _ => {}
+    }
+}
+
+/// Whether a time is in the moving window: the current tenth of its length, and the nine before.
+fn is_recent(trace: &Trace, at: Time) -> bool {
+    let tenth = trace.values.span("window").as_nanos() / 10;
+    at.as_nanos() / tenth + 10 > trace.end.as_nanos() / tenth
+}
+
+fn recent<'a>(trace: &Trace, client: &'a Client) -> impl Iterator<Item = &'a (Time, Span, bool)> {
+    let latencies = client.latencies.iter();
+    latencies.filter(move |(at, ..)| is_recent(trace, *at))
+}
+
+/// Returns whether any request ended in the moving window.
+fn add_latencies(trace: &Trace, client: &Client, facts: &mut Facts) -> bool {
+    for (name, share) in [("p50", 0.5), ("p95", 0.95)] {
+        let all = percentile(
+            client.latencies.iter().map(|(_, latency, _)| *latency),
+            share,
+        );
+        facts.add_within(&format!("latency_ms_{name}"), all, PERCENTILE_TOLERANCE);
+        let recent = percentile(recent(trace, client).map(|(_, latency, _)| *latency), share);
+        facts.add_within(
+            &format!("recent_latency_ms_{name}"),
+            recent,
+            PERCENTILE_TOLERANCE,
+        );
+    }
+    let responses = recent(trace, client)
+        .filter(|(.., is_answered)| *is_answered)
+        .count();
+    let window = trace
+        .values
+        .span("window")
+        .as_secs_f64()
+        .min(trace.end.as_secs_f64());
+    facts.add(
+        "throughput_per_s",
+        responses as f64 / window.max(f64::EPSILON),
+    );
+    recent(trace, client).next().is_some()
+}
+
+fn add_queues(trace: &Trace, servers: &[Server], is_balanced: bool, facts: &mut Facts) {
+    let reachable = if is_balanced { servers } else { &servers[..1] };
+    let capacity: f64 = reachable.iter().map(|server| server.capacity(trace)).sum();
+    facts.add_within("capacity_per_s", capacity, 1e-3);
+    let mut new_rates = trace
+        .entries
+        .iter()
+        .filter_map(|entry| field(entry, "per second"));
+    let rate = new_rates.next_back().unwrap_or(trace.values.float("rate"));
+    let margin = if rate > capacity { 1.0 } else { 1.2 };
+    let is_growing = |server: &&Server| {
+        server.assigned as f64 > margin * server.capacity(trace) * trace.end.as_secs_f64()
+            && server.length as i64 >= server.workers(trace) + 4
+            && 3 * server.length >= 2 * server.peak
+    };
+    let growing: Vec<&Server> = servers.iter().filter(is_growing).collect();
+    facts.add("queues_growing", growing.len());
+    if let Some(longest) = growing.iter().max_by_key(|server| server.peak) {
+        facts.add("growing_server", longest.name.as_str());
+        facts.add("growing_queue_max", longest.peak);
+    }
+    facts.add(
+        "active_max_at_end",
+        servers.iter().map(|server| server.length).max().unwrap(),
+    );
+}
+
+fn add_shares(trace: &Trace, servers: &[Server], facts: &mut Facts) {
+    let counts = || servers.iter().map(|server| server.assigned);
+    let total = counts().sum::<usize>().max(1);
+    let percent = |count: usize| 100.0 * count as f64 / total as f64;
+    facts.add("share_percent_min", percent(counts().min().unwrap()));
+    facts.add("share_percent_max", percent(counts().max().unwrap()));
+    let recent: usize = servers.iter().map(|server| server.recently_assigned).sum();
+    for server in servers {
+        let share = server.recently_assigned as f64 / recent.max(1) as f64;
+        facts.add(
+            &format!("node.{}.share_percent", server.name),
+            100.0 * share,
+        );
+    }
+    let unusual = servers.iter().filter(|server| server.speed(trace) != 1.0);
+    let slowest = unusual.min_by(|left, right| left.speed(trace).total_cmp(&right.speed(trace)));
+    let distance = |server: &&Server| (server.assigned * servers.len()).abs_diff(total);
+    let odd = slowest.or(servers.iter().max_by_key(distance)).unwrap();
+    facts.add("odd_server", odd.name.as_str());
+    facts.add_within("odd_server_speed", odd.speed(trace), 1e-3);
+    facts.add("odd_server_share_percent", percent(odd.assigned));
+}

@@ -29,8 +29,9 @@ const WALKS: [&str; 2] = [
     "every_lesson::every_other_lesson_leads_to_its_end",
 ];
 /// The tests that measure each step of a lesson.
-const LAYOUTS: [&str; 2] = [
+const LAYOUTS: [&str; 3] = [
     "calm::every_step_fits_a_phone",
+    "calm::every_step_holds_still_with_its_slider_at_both_ends",
     "present::every_step_fits_a_low_screen",
 ];
 /// The random walk over every page.

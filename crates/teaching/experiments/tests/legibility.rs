@@ -1,5 +1,5 @@
 //! Every playground's pictures are legible at both ends and the middle of each main setting: no
-//! label is lost or overlapped, and no data is too small to see.
+//! chart is missing, no label is lost or overlapped, and no data is too small to see.
 //!
 //! To test one system, and get its illegible pictures as SVG files:
 //!

@@ -1,5 +1,7 @@
 //! A step as a newcomer sees it: few controls, and everything important on one screen.
 
+mod sliders;
+
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
@@ -181,6 +183,15 @@ async fn every_step_fits_a_phone() -> Result<()> {
             "these do not fit: {failing_steps:?}"
         );
         Ok(())
+    })
+    .await
+}
+
+/// Checks a lesson with long labels and up to three runs. A full sweep checks all lessons.
+#[tokio::test]
+async fn every_step_holds_still_with_its_slider_at_both_ends() -> Result<()> {
+    visit("calm-sliders", newcomer(LAPTOP), async |page| {
+        sliders::check(page).await
     })
     .await
 }

@@ -76,7 +76,7 @@ fn columns(run: &Scene<Gossip>) -> Option<Block> {
             .div_ceil(settings.period.as_nanos()),
     };
     let counts = run.system.informed.points();
-    let column_count = last.min(COLUMNS_MAX);
+    let column_count = Some(last.min(COLUMNS_MAX)).filter(|count| *count > 0)?;
     let (width, height) = (340.0, 64.0);
     let pitch = width / column_count.max(COLUMNS_MIN) as f32;
     let columns = drawing(width, height, |list| {

@@ -21,12 +21,15 @@ use faultline_view::{View, comparison, legibility};
 /// The stage beside the settings in a window of 1366x680, and on a phone.
 const LAPTOP: Size = Size::new(984.0, 440.0);
 const PHONE: Size = Size::new(358.0, 340.0);
-const STAGES: [(Size, Shown); 5] = [
+/// The narrowest stage, in a window of 360x640.
+const SMALL_PHONE: Size = Size::new(347.0, 340.0);
+const STAGES: [(Size, Shown); 6] = [
     (LAPTOP, Shown::Both),
     (LAPTOP, Shown::Mechanism),
     (LAPTOP, Shown::Result),
     (PHONE, Shown::Mechanism),
     (PHONE, Shown::Result),
+    (SMALL_PHONE, Shown::Result),
 ];
 /// The most events simulated in each half of a run. A huge run is painted wherever that leaves it.
 const EVENTS_MAX: u64 = 100_000;
@@ -63,6 +66,7 @@ pub fn assert_legible(system: &'static SystemInfo, record: fn(&mut Session)) {
                 let name = format!("{system}_{setting}_{moment}_{part}_{width:.0}x{height:.0}");
                 let mut found = legibility::faults(&list, size);
                 found.extend(legibility::tiny_data(&list));
+                found.extend(legibility::missing_chart(&list).filter(|_| part == "results"));
                 save(&name, &list, size, !found.is_empty());
                 if !found.is_empty() {
                     problems.push(format!("{name}: {}", summary(&found)));

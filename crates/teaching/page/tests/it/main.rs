@@ -19,6 +19,7 @@ mod gallery;
 mod goals;
 mod journey;
 mod lab;
+mod legibility;
 mod lesson_ends;
 mod panels;
 mod practice;

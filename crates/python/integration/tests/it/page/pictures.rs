@@ -6,6 +6,16 @@ use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism;
 
 use crate::support::Tab;
+use crate::support::legibility::{step_faults, steps_with_sliders};
+
+#[test]
+fn every_step_in_python_is_legible_with_its_slider_at_both_ends() {
+    let steps = steps_with_sliders(true);
+    let seeds = faultline_testing::seeds(4, steps.len() as u64);
+    let faults = seeds.flat_map(|seed| step_faults(&steps[seed as usize - 1]));
+    let faults: Vec<String> = faults.collect();
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+}
 
 #[test]
 fn a_phones_low_timeline_names_the_cut_and_both_payments() {

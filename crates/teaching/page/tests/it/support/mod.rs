@@ -3,6 +3,7 @@
 //! The tests of `faultline-integration` include this too, with a real `crate::engine`.
 
 pub mod experiments;
+pub mod legibility;
 mod tab;
 
 use std::cell::{Cell, RefCell};

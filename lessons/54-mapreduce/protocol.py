@@ -183,7 +183,9 @@ class Coordinator(Node):
         return Look(colour="purple", leader=True, timer=False)
 
 
-@runs_on("W1 W2 W3 W4", at=[(0.2, 0), (0.8, 0), (0.2, 1), (0.8, 1)], fixed=True)
+@runs_on(
+    "W1 W2 W3 W4", at=[(0.25, 0), (0.7, 0), (0.25, 1), (0.7, 1)], fixed=True
+)
 class Worker(Node):
     """Runs one attempt at a time, and serves the files that its maps wrote."""
 
@@ -285,7 +287,7 @@ class Worker(Node):
         is_busy = self.state == "busy"
         maps = [file[:2] for file in self.disk["files"] if file.endswith("R1")]
         return Look(
-            "Slow" if self.disk.get("slowdown", 1) > 1 else "",
+            caption="slow" if self.disk.get("slowdown", 1) > 1 else "",
             value=self.task if is_busy else Text("idle", "grey"),
             colour=task_colour(self.task) if is_busy else None,
             filled=is_busy,

@@ -113,11 +113,12 @@ async fn slide(page: &Page, to: &str) -> Result<()> {
 
 async fn a_faulty_slider_is_noticed(page: &Page) -> Result<()> {
     page.run(
-        "document.head.insertAdjacentHTML('beforeend', `<style>
+        "const sheet = new CSSStyleSheet();
+        sheet.replaceSync(`
             .notch { left: 0 !important; }
             #stages { min-height: 0; max-height: 150px; }
-            .rail[style='--at:0'] { margin-left: 9px; }
-        </style>`);",
+            .rail[style='--at:0'] { margin-left: 9px; }`);
+        document.adoptedStyleSheets = [sheet];",
     )
     .await?;
     let problems = step_problems(page, &SLIDER_SCREENS[3]).await?.join("\n");

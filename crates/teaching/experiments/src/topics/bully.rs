@@ -153,7 +153,8 @@ impl Topic for Bully {
     }
 
     fn why_idle(&self, param: &str, figures: &Figures) -> Option<&'static str> {
-        let is_stable = !figures.has("leaderless_ms") && !figures.has("false_alarms");
+        let is_agreed = figures.number("followers") == figures.number("nodes_up");
+        let is_stable = is_agreed && !figures.has("leaderless_ms") && !figures.has("false_alarms");
         let is_about_failure = matches!(param, "timeout" | "coordinator_wait" | "polls_ask");
         (is_about_failure && is_stable).then_some("the leader never has to be replaced")
     }

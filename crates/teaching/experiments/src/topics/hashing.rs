@@ -181,7 +181,10 @@ impl Topic for Hashing {
             findings.extend((is_harmless && findings.is_empty()).then_some(reachable));
             findings.extend(duration(runs));
         } else if now.has("copies_awaited") {
-            findings.extend(alternative(runs));
+            // After worse news, the sentence does not give the share that this would compare with.
+            let harms = ["keys_unrecoverable", "keys_unreachable", "client_stopped"];
+            let has_worse = harms.iter().any(|name| now.has(name));
+            findings.extend(alternative(runs).filter(|_| !has_worse));
         } else if has_move && !(runs.differs("param.virtual_nodes") && now.has("points")) {
             findings.push(Rank::Effect.says(moves(runs, "") + flow(now)));
             findings.extend(costs(runs));
@@ -195,7 +198,7 @@ impl Topic for Hashing {
             && runs.differs("lookups_failed")
         {
             let misses = LOOKUPS.clause(runs, "misses its key", "miss their key");
-            findings.push(Rank::Detail.says(misses));
+            findings.push(Rank::Detail.says(format!("meanwhile, {misses}")));
         }
         if is_harmless && now.has("keys_misplaced") {
             findings.push(Rank::Effect.says(
@@ -254,13 +257,19 @@ fn harms(runs: &Runs, is_about_move: bool) -> Vec<Finding> {
     let awaited = "{copies_awaited} {replication|1: {copies_awaited|1: key|keys}\
                    |{copies_awaited|1: copy|copies}}";
     match (now.has("copies_awaited"), is_about_move) {
-        (true, true) => harms.push(format!(
+        (true, true) if harms.is_empty() => harms.push(format!(
             "{}, but the run ends with {awaited} still to arrive",
             moves(runs, "must ")
         )),
-        (true, false) => harms.push(format!(
-            "the run ends with {awaited} still to be moved{{instead of copies_awaited}}"
-        )),
+        (true, _) => {
+            let contrast = match runs.had("copies_awaited") {
+                true => "{instead of copies_awaited}",
+                false => "",
+            };
+            harms.push(format!(
+                "the run ends with {awaited} still to be moved{contrast}"
+            ));
+        }
         (false, _) => {}
     }
     if now.has("lookups_unanswered") || now.has("lookups_failed") && !harms.is_empty() {

@@ -130,7 +130,9 @@ impl Topic for Quorums {
             true => vec![why_failing(runs)],
             false => vec![why_stale(runs).map(str::to_owned), repairs(runs)],
         };
-        let latency = is_available.then(|| latency(runs));
+        // One more request shifts the later ones' random delays, which is no effect of its own.
+        let is_one_request = matches!(added_verb(runs), Some("read" | "write"));
+        let latency = (is_available && !is_one_request).then(|| latency(runs));
         let details = details.into_iter().chain(latency).flatten();
         findings.extend(details.map(|detail| Rank::Detail.says(detail)));
         findings
@@ -202,13 +204,16 @@ fn failures(runs: &Runs) -> Option<String> {
         Some(before) if !has_failures(before) => "",
         Some(_) if !counts.iter().any(|name| runs.differs(name)) => ", as before",
         Some(before) => match ["reads_failed", "writes_failed"].map(|name| before.has(name)) {
-            [true, false] => " instead of {before reads_failed|1: # read|# reads}",
-            [false, true] => " instead of {before writes_failed|1: # write|# writes}",
+            [true, false] => ", where {before reads_failed|1: # read|# reads} did before",
+            [false, true] => ", where {before writes_failed|1: # write|# writes} did before",
             _ if runs.differs("reads") || runs.differs("writes") => {
-                " instead of {before reads_failed} of {before reads} and \
-                 {before writes_failed} of {before writes}"
+                ", where {before reads_failed} of {before reads} and {before writes_failed} of \
+                 {before writes} did before"
             }
-            _ => " instead of {before reads_failed} and {before writes_failed}",
+            _ => {
+                ", where {before reads_failed|1: # read|# reads} and \
+                  {before writes_failed|1: # write|# writes} did before"
+            }
         },
         None => "",
     };

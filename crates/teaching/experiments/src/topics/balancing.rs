@@ -167,6 +167,9 @@ impl Topic for Balancing {
             "cores" if number("param.cores") >= number("param.workers") => {
                 "every worker has a core either way"
             }
+            "workers" if number("active_max") <= number("param.workers") => {
+                "no request has to wait for a worker"
+            }
             "memory" if number("param.workers") == 1.0 => "each server has only one worker",
             "timeout" if !figures.has("timeouts") => "no request waits that long",
             "queue_limit" if !figures.has("refused") => "no request finds a server full",

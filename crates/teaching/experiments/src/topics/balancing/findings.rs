@@ -149,10 +149,13 @@ fn growth(runs: &Runs) -> String {
         "{growing_queue_max}"
     };
     let capacity = now.number("capacity_per_s");
-    let reason = if !is_unbalanced && capacity >= 0.1 && now.number("sent_per_s") > capacity {
-        ", because the capacity is only {capacity_per_s:1} a second"
-    } else {
+    let reason = if is_unbalanced || capacity < 0.1 || now.number("sent_per_s") <= capacity {
         ""
+    } else if now.has("servers_removed") {
+        // A server that runs, but cannot be reached, still counts towards the capacity.
+        ", because the capacity is at most {capacity_per_s:1} a second"
+    } else {
+        ", because the capacity is only {capacity_per_s:1} a second"
     };
     format!("{subject} {length}{reason}")
 }
@@ -206,7 +209,8 @@ fn relief(runs: &Runs) -> Option<String> {
 /// What more or fewer servers can serve, unless a growing queue has been explained by it.
 fn new_capacity(runs: &Runs) -> Option<String> {
     let now = runs.now;
-    let is_changed = runs.differs("servers") && runs.differs("capacity_per_s");
+    let is_changed =
+        runs.differs("servers") && runs.differs("capacity_per_s") && !now.has("servers_removed");
     let capacity = now.number("capacity_per_s");
     let figure = format!("capacity_per_s:{}", u8::from(capacity < 100.0));
     (is_changed && !now.has("queues_growing") && capacity >= 0.1)

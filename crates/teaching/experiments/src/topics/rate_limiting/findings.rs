@@ -26,11 +26,20 @@ pub(super) fn of(runs: &Runs) -> Vec<Finding> {
     let is_disturbed = !findings.is_empty() || now.has("unanswered");
     // The user concerned comes last, so that "it" can stand for that user from there on.
     let others = User::all(now).filter(|other| *other != user);
+    let mut unaffected = Vec::new();
     for each in others.chain([user]) {
-        findings.extend(each.unanswered(runs));
+        let is_affected = each == user || runs.may_follow(&each.figure("unanswered"));
+        let list = if is_affected {
+            &mut findings
+        } else {
+            &mut unaffected
+        };
+        list.extend(each.unanswered(runs));
         findings.extend(good_rejections(runs).filter(|_| each == GOOD));
     }
-    if runs.had("client.good.rejected") && !now.has("client.good.rejected") && !is_disturbed {
+    // A user who has stopped sending is not rejected either, which is no good news.
+    let is_served = !is_disturbed && !runs.has_fallen("client.good.sent");
+    if runs.had("client.good.rejected") && !now.has("client.good.rejected") && is_served {
         findings.push(Rank::Effect.says("the good user is no longer rejected"));
     }
     findings.push(Rank::Effect.says(user.passed(runs)));
@@ -49,6 +58,12 @@ pub(super) fn of(runs: &Runs) -> Vec<Finding> {
             .into_iter()
             .flatten()
             .map(|detail| Rank::Detail.says(detail)),
+    );
+    // What the fault has left as it was comes after what it has changed.
+    findings.extend(
+        unaffected
+            .into_iter()
+            .map(|harm| Rank::Detail.says(harm.template)),
     );
     use_pronouns(&mut findings, User::acting(runs));
     findings
@@ -79,7 +94,8 @@ fn good_rejections(runs: &Runs) -> Option<Finding> {
         .map(|user| now.number(&user.figure("allowed")))
         .sum();
     let is_crowded_out = is_shared && 2.0 * now.number("client.bad.allowed") > passed;
-    let reason = if is_crowded_out && User::concerned(runs) != GOOD {
+    let reason = if is_crowded_out && User::concerned(runs) != GOOD && User::acting(runs).is_none()
+    {
         ", because the greedy user takes most of the shared limit"
     } else {
         ""
@@ -213,6 +229,7 @@ impl User {
         let template = match (runs.now.has(&rejected), runs.had(&rejected)) {
             (true, _) => "it has {@rejected} rejected{instead of @rejected}",
             (false, true) => "it is no longer rejected",
+            (false, false) if Self::acting(runs).is_some() => return None,
             (false, false) => "it is never rejected",
         };
         (is_news && is_answered && !is_told).then(|| self.own(template))
@@ -241,11 +258,11 @@ impl User {
         // The limiter also counts requests that the network has duplicated.
         let has_copies = now.number(&self.figure("admitted")) > allowed + now.number("waiting");
         // Only a user who floods the server has a burst, rather than an eventual rejection.
-        if self == GOOD || has_copies {
+        if self != GREEDY || has_copies {
             return None;
         }
         let has_burst = now.has(&burst) && now.number(&burst) < allowed && runs.may_follow(&burst);
-        let has_rate = self == GREEDY && now.has(&rate) && runs.may_follow(&rate);
+        let has_rate = now.has(&rate) && runs.may_follow(&rate);
         let is_close = has_rate
             && runs.earlier(&rate).is_some_and(|earlier| {
                 let latest = now.number(&rate);

@@ -6,6 +6,7 @@ use faultline_sim::{Span, Status, Time};
 use faultline_view::Label;
 
 use super::events::BACKLOG_MIN;
+use super::manual_calls::given_up;
 use super::settings::Pace;
 use super::{Member, Service, client, figures, members};
 use crate::waiting::Waiting;
@@ -71,6 +72,8 @@ pub struct Queue {
     /// The longest that its queue has been since it last started, and its length now.
     pub peak: u32,
     pub last: u32,
+    /// The requests in it now that have not timed out.
+    pub awaited: u32,
     /// It was given more work than it had time for, and its backlog is still near its peak.
     pub is_growing: bool,
 }
@@ -134,6 +137,7 @@ impl Report {
                 speed: speed(member),
                 peak,
                 last,
+                awaited: last.saturating_sub(given_up(run, member)),
                 is_growing: is_overloaded && has_backlog && 3 * last >= 2 * peak,
             }
         };

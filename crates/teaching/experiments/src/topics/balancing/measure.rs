@@ -60,6 +60,9 @@ fn add_queues(queues: &[Queue], figures: &mut Figures) {
     if let Some(peak) = growing.iter().map(|queue| queue.peak).max() {
         figures.add("growing_queue_max", peak, "");
     }
+    for queue in queues {
+        figures.add(format!("node.{}.awaited", queue.server), queue.awaited, "");
+    }
     let longest = queues.iter().map(|queue| queue.last).max();
     figures.add("active_max_at_end", longest.unwrap_or(0), "");
 }

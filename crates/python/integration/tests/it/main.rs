@@ -29,6 +29,13 @@ mod slips;
 
 // Shared with the tests that do without the engine, which use other parts of them.
 #[allow(dead_code)]
+#[path = "../../../../teaching/experiments/tests/claims"]
+mod claims {
+    pub mod check;
+    pub mod oracles;
+    pub mod trace;
+}
+#[allow(dead_code)]
 #[path = "../../../../teaching/course/tests/it/fuzz/mod.rs"]
 mod fuzz;
 #[path = "../../../../teaching/experiments/tests/settings/mod.rs"]
@@ -43,6 +50,7 @@ mod table;
 #[path = "../../../../teaching/course/tests/it/tiny/mod.rs"]
 mod tiny;
 
+use claims::{oracles, trace};
 use faultline_script::memory::Counting;
 
 // It counts per thread, so tests that measure memory can run beside the others.

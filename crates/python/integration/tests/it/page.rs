@@ -11,4 +11,5 @@ mod retries;
 mod roles_and_rates;
 mod safeguards;
 mod settings;
+mod step_sliders;
 mod steps;

@@ -1,6 +1,6 @@
 //! The sliders that a lesson's steps offer.
 
-use faultline_course::author::{Files, compile, lint, sliders_of};
+use faultline_course::author::{Files, compile, lint, sentences_at_stops, sliders_of};
 use faultline_course::{Lesson, Panes, Run, Session};
 
 use crate::lessons::{course, lessons};
@@ -89,6 +89,16 @@ fn each_key_lesson_has_a_slider_in_its_first_six_steps() {
         let first = sliders.first().map(|slider| &slider.step);
         let mut early = lesson.steps.iter().take(6);
         assert!(early.any(|step| Some(&step.id) == first), "{slug}");
+    }
+}
+
+#[test]
+fn every_built_in_slider_has_a_sentence_of_its_own() {
+    let files = lessons();
+    for lesson in &course().lessons {
+        for slider in sliders_of(&files, lesson) {
+            assert_ne!(slider.says, "", "{}: {}", lesson.slug, slider.step);
+        }
     }
 }
 
@@ -185,6 +195,36 @@ fn a_mistake_is_named_with_its_place() {
             "' '",
             "1 to 30 characters",
         ),
+        (
+            "first",
+            "{ param = 'fanout', says = 'With **{param.fanout**' }",
+            "'With",
+            "braces do not match",
+        ),
+        (
+            "first",
+            "{ param = 'fanout', says = 'With {param.fanout}, {informed}.' }",
+            "'With",
+            "one phrase between **",
+        ),
+        (
+            "first",
+            "{ param = 'fanout', says = '**One** and **{informed}**.' }",
+            "'**One",
+            "one phrase between **",
+        ),
+        (
+            "last",
+            "{ param = 'fanout', says = '**So**, {param.fanout|2: {infrmed}|{informed}}.' }",
+            "'**So",
+            "fails with fanout = 2: the run has no figure \"infrmed\"",
+        ),
+        (
+            "last",
+            "{ param = 'fanout', says = 'With **{param.fanout}**, {nodes_up} are up.' }",
+            "'With",
+            "the same figures at every stop",
+        ),
         ("first", "{ parm = 'fanout' }", "parm", "parm"),
         ("first", "'fanout'", "'fanout'", "a table such as"),
         ("first", "true", "true", "a table such as"),
@@ -207,6 +247,36 @@ fn a_mistake_is_named_with_its_place() {
 }
 
 #[test]
+fn a_slider_has_its_authors_sentence_or_else_the_headline() {
+    let sentences = |table: &str| {
+        let files = small_lesson("last", table, "");
+        assert_eq!(lint(&files, None), [], "{table}");
+        let course = compile(&files).unwrap();
+        let lesson = &course.lessons[0];
+        let slider = &sliders_of(&files, lesson)[0];
+        let all = sentences_at_stops(&course, &lesson.moment(2), slider, None).into_iter();
+        all.map(|sentence| sentence.unwrap().to_string())
+            .collect::<Vec<_>>()
+    };
+    let table = "[steps.slider]\nparam = 'nodes'\npane = 'pull'\nvalues = [9]\n";
+    let says = "says = '**{param.nodes} nodes**: {nodes_up} up{instead of nodes_up}, \
+        {push/nodes_up} beside them, {property.nothing_forgotten|violated: forgetful|safe}.'";
+    assert_eq!(
+        sentences(&format!("{table}{says}")),
+        [
+            "5 nodes: 5 up, as before, 5 beside them, safe.",
+            "9 nodes: 9 up instead of 5, 5 beside them, safe."
+        ]
+    );
+    let plain = &sentences(table)[1];
+    assert!(plain.starts_with("With 9 nodes: "), "{plain}");
+    assert!(plain.contains("before"), "{plain}");
+
+    let malformed = small_lesson("last", &format!("{table}says = '**{{**'"), "");
+    assert_eq!(compile(&malformed).unwrap_err().len(), 1);
+}
+
+#[test]
 fn no_slider_spoils_a_goal_or_an_incident() {
     let mut files = lessons();
     let course = course();
@@ -217,9 +287,9 @@ fn no_slider_spoils_a_goal_or_an_incident() {
     // The goal "budget" follows "rumour", and asks for `anti_entropy`.
     let lesson = course.lesson("08-gossip").unwrap();
     let path = "08-gossip/lesson.toml";
-    let lines = files[path].lines();
-    let lines: Vec<_> = lines.filter(|line| !line.starts_with("slider")).collect();
-    let manifest = lines.join("\n");
+    let tables = files[path].split("\n\n");
+    let others = tables.filter(|table| !table.starts_with("[steps.slider]"));
+    let manifest = others.collect::<Vec<_>>().join("\n\n");
     files.remove("08-gossip/article.toml");
     for (step, param, count) in [
         ("rumour", "fanout", 1),

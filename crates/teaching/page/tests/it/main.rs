@@ -31,6 +31,7 @@ mod ring;
 mod settings;
 mod share;
 mod speech;
+mod step_sliders;
 mod steps;
 mod studio;
 // Some of these helpers are used only by the tests that need the Python engine.
@@ -46,6 +47,16 @@ mod versions;
 mod voting;
 mod worksheet;
 
+// The checker of the playgrounds' results serves the steps' sliders too.
+#[allow(dead_code)]
+#[path = "../../../experiments/tests/claims"]
+mod claims {
+    pub mod check;
+    pub mod oracles;
+    pub mod trace;
+}
+
+use claims::{oracles, trace};
 use proptest::test_runner::{Config, RngSeed};
 
 /// The same few random cases every time, or all of them in a full sweep.

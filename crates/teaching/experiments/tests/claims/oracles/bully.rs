@@ -35,6 +35,7 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
     let (mut leaders, mut leaders_max): (Vec<u32>, usize) = (Vec::new(), 0);
     // The time spent with no leader, with one, and with several.
     let (mut spans, mut previous) = ([Span::ZERO; 3], Time::ZERO);
+    let mut elections = 0_u64;
     let (mut messages, mut false_alarms, mut election_follows) = (0_u64, 0_u64, false);
     let mut vacancies: Vec<Vacancy> = Vec::new();
     let (mut vacant, mut last_leader, mut counts_from) = (None, None, None);
@@ -56,6 +57,7 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
                 ("delivered", "Answer") if belief.is_electing => belief.leader = None,
                 ("noted", "Initiating Election...") => {
                     election_follows |= now >= trace.since;
+                    elections += 1;
                     belief.is_electing = true;
                     belief.leader = belief.leader.filter(|leader| *leader == id);
                 }
@@ -116,6 +118,7 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
     facts.add("nodes_up", up().count());
     facts.add("leaderless_ms", spans[0]);
     facts.add("two_leaders_ms", spans[2]);
+    facts.add("elections", elections);
     facts.add("election_messages", messages);
     facts.add("election_follows", election_follows);
     facts.add("false_alarms", false_alarms);

@@ -1,5 +1,7 @@
 //! The load balancer's figures.
 
+use std::collections::BTreeMap;
+
 use faultline_sim::{Span, Time};
 use faultline_systems::LogEntry;
 
@@ -243,6 +245,7 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
     }
     add_queues(trace, &servers, is_balanced, facts);
     add_shares(trace, &servers, facts);
+    add_lanes(trace, &servers, is_balanced, facts);
     let has_recent = add_latencies(trace, &client, facts);
 
     let queued: usize = servers.iter().map(|server| server.length).sum();
@@ -367,6 +370,52 @@ fn add_queues(trace: &Trace, servers: &[Server], is_balanced: bool, facts: &mut 
         "active_max_at_end",
         servers.iter().map(|server| server.length).max().unwrap(),
     );
+}
+
+/// What the picture writes beside each server: its share of the requests in the moving window, and
+/// how many of those that it holds have not timed out.
+fn add_lanes(trace: &Trace, servers: &[Server], is_balanced: bool, facts: &mut Facts) {
+    let router = if is_balanced { "balancer" } else { "client" };
+    let tenth = |at: Time| at.as_nanos() / (trace.values.span("window").as_nanos() / 10);
+    let mut recent = Vec::new();
+    // The requests that each caller still waits for, and the caller and number of those at each
+    // server.
+    let mut open: BTreeMap<&str, Open> = BTreeMap::new();
+    let mut held: BTreeMap<&str, Vec<(&str, u32)>> = BTreeMap::new();
+    for entry in &trace.entries {
+        let (name, peer) = (node(entry), entry.peer.as_deref().unwrap_or_default());
+        let is_request = field::<String>(entry, "work").is_some();
+        let (open, held) = (open.entry(name).or_default(), held.entry(name).or_default());
+        match (entry.kind, field::<u32>(entry, "request")) {
+            ("sent", Some(number)) if is_request => {
+                open.0.insert(number, entry);
+                if name == router && tenth(entry.at) + 10 > tenth(trace.end) {
+                    recent.push(peer);
+                }
+            }
+            ("delivered", Some(number)) if is_request => held.push((peer, number)),
+            ("sent", Some(number)) => {
+                if let Some(index) = held.iter().position(|job| *job == (peer, number)) {
+                    held.remove(index);
+                }
+            }
+            ("delivered", Some(number)) => _ = open.0.remove(&number),
+            ("timer_fired", _) if &*entry.label == "GiveUp" => {
+                open.expire(entry.at, trace.values.span("timeout"));
+            }
+            ("crashed", _) => held.clear(),
+            ("restarted", _) => open.0.clear(),
+            _ => {}
+        }
+    }
+    for Server { name, .. } in servers {
+        let own = recent.iter().filter(|peer| *peer == name).count();
+        let share = 100.0 * own as f64 / recent.len().max(1) as f64;
+        facts.add(&format!("node.{name}.share_percent"), share);
+        let jobs = held[name.as_str()].iter();
+        let awaited = jobs.filter(|(caller, number)| open[caller].0.contains_key(number));
+        facts.add(&format!("node.{name}.awaited"), awaited.count());
+    }
 }
 
 fn add_shares(trace: &Trace, servers: &[Server], facts: &mut Facts) {

@@ -215,6 +215,15 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
     let weights: u32 = current.iter().map(|(_, weight)| weight).sum();
     let points = weights * values.int("virtual_nodes") as u32;
     facts.add("points", if strategy == "ring" { points } else { 0 });
+    // A key that has yet to reach an owner counts for the first node that has it.
+    let holders = |key: usize| match disks[key] & owners[key] {
+        0 => disks[key] & disks[key].wrapping_neg(),
+        placed => placed,
+    };
+    for (name, _) in current.iter() {
+        let held = (0..keys).filter(|key| holders(*key) & bit(*name) != 0);
+        facts.add(&format!("node.{name}.keys"), held.count());
+    }
     // A node's load is only defined once every key has reached its owners, or is lost.
     let is_placed = |key: usize| disks[key] & owners[key] != 0 || disks[key] == 0;
     if (0..keys).all(is_placed) {

@@ -404,7 +404,10 @@ fn add_lanes(trace: &Trace, servers: &[Server], is_balanced: bool, facts: &mut F
                 open.expire(entry.at, trace.values.span("timeout"));
             }
             ("crashed", _) => held.clear(),
-            ("restarted", _) => open.0.clear(),
+            ("restarted", _) => {
+                open.0.clear();
+                held.clear();
+            }
             _ => {}
         }
     }

@@ -31,11 +31,11 @@ use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::typed::{CommandLine, ReadTyped};
 use faultline_runtime::{
-    Curve, Elapsed, Interest, NodeState, ReadCommand, Scene, Stopwatch, System, SystemInfo, Values,
-    metrics,
+    Curve, Elapsed, Interest, Lab, NodeState, ReadCommand, Scene, Stopwatch, System, SystemInfo,
+    Values, metrics,
 };
 use faultline_sim::property::LivenessState;
-use faultline_sim::{Entry, FaultKind, Flight, Monitor, Network, NodeId, Time, World};
+use faultline_sim::{Entry, FaultKind, Flight, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
 use demo::Demo;
@@ -43,7 +43,7 @@ use leadership::Leadership;
 use local_writes::LocalWrites;
 use process::{CLIENT, Message, Node, Settings};
 use safety::{Liveness, Safety};
-use server::{Role, Server};
+use server::{Peer, Role, Server};
 
 /// This system's entry in the registry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -96,6 +96,34 @@ fn leaders(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server)> {
 /// The leader of the newest term. A leader of an older term may not know that it was deposed.
 pub(crate) fn leader(world: &World<Node>) -> Option<(NodeId, &Server)> {
     leaders(world).max_by_key(|(id, _)| world.disk(*id).current_term)
+}
+
+/// A node that believes that it leads, although no majority has answered it for two election
+/// timeouts or two heartbeats, whichever is longer.
+pub fn stranded_leader(lab: &Lab) -> Option<NodeId> {
+    let run = lab.scene::<Raft>();
+    let patience = run
+        .config()
+        .election_timeout
+        .max(run.config().heartbeat_every)
+        * 2;
+    let mut stranded = leaders(run).filter(|(id, server)| {
+        let Role::Leader(leader) = &server.role else {
+            return false;
+        };
+        let is_recent = |peer: &&Peer| run.clock_of(*id).since(peer.last_heard) <= patience;
+        2 * (1 + leader.peers.iter().filter(is_recent).count()) <= 1 + leader.peers.len()
+    });
+    stranded.next().map(|(id, _)| id)
+}
+
+/// How long the client has been waiting for the response to its current request.
+pub fn client_wait(lab: &Lab) -> Option<Span> {
+    let run = lab.scene::<Raft>();
+    match run.node(CLIENT) {
+        Node::Client(client) => Some(run.now().since(client.open.as_ref()?.since)),
+        Node::Server(_) => None,
+    }
 }
 
 /// The server that has applied the most entries; a crashed one counts until it restarts.

@@ -3,9 +3,9 @@
 use faultline_design::value::value_text;
 use faultline_run::TimedCommand;
 use faultline_session::label;
-use faultline_sim::Time;
-use faultline_systems::text::{grouped, listed};
-use faultline_systems::{ParamSpec, Value};
+use faultline_sim::{Span, Time};
+use faultline_systems::text::{PEOPLE, grouped, listed};
+use faultline_systems::{Lab, ParamSpec, Value};
 
 use crate::Outcome;
 use crate::topics::Topic;
@@ -84,7 +84,7 @@ impl Cause {
 
     /// The first word of a sentence, such as "With" or "When", and the words for the change that
     /// follow it.
-    pub fn lead(&self, topic: &dyn Topic) -> (&'static str, String) {
+    pub fn lead(&self, topic: &dyn Topic, lab: &Lab) -> (&'static str, String) {
         match self {
             Self::Settings(settings) => {
                 let phrases = settings
@@ -92,7 +92,8 @@ impl Cause {
                     .map(|(spec, [_, value])| setting_phrase(topic, spec, *value));
                 ("With", listed(phrases, "and"))
             }
-            Self::Added(command, _) => match (standing_phrase(command), event(topic, command)) {
+            Self::Added(command, _) => match (standing_phrase(command), event(topic, lab, command))
+            {
                 (Some(phrase), _) => ("With", phrase),
                 (None, Some(event)) => ("When", event),
                 (None, None) => ("With", quoted_command(command)),
@@ -127,14 +128,31 @@ pub(crate) fn setting_phrase(topic: &dyn Topic, spec: &ParamSpec, value: Value) 
         return topic_phrase;
     }
     let label = spec.label;
-    match value {
-        Value::Bool(_) => format!("{label} {}", value_text(spec, value)),
-        Value::Choice(_) => format!("{label} set to {}", quoted(&value_text(spec, value))),
+    let noun = label.to_lowercase();
+    let text = match value {
         // Omit the unit: the label says what is counted, and "1 nodes" would be wrong.
         Value::Int(count @ 0..) if !spec.unit.contains(['/', '%', ' ']) => {
-            format!("{label} set to {}", grouped(count.unsigned_abs()))
+            grouped(count.unsigned_abs())
         }
-        _ => format!("{label} set to {}", value_text(spec, value)),
+        Value::Choice(_) => quoted(&value_text(spec, value)),
+        _ => value_text(spec, value),
+    };
+    let article = if noun.starts_with(['a', 'e', 'i', 'o']) {
+        "an"
+    } else {
+        "a"
+    };
+    match (value, noun.rsplit(' ').next().unwrap_or_default()) {
+        (Value::Bool(_), _) => format!("{} {text}", quoted(label)),
+        (Value::Span(Span::ZERO), _) => format!("{} set to {text}", quoted(label)),
+        (Value::Span(_), "every") => format!("{article} {noun} {text}"),
+        (Value::Span(_), "timeout" | "latency" | "interval" | "backoff" | "time" | "delay") => {
+            format!("{article} {noun} of {text}")
+        }
+        (Value::Int(2..), "nodes" | "clients" | "replicas" | "shards" | "accounts") => {
+            format!("{text} {noun}")
+        }
+        _ => format!("{} set to {text}", quoted(label)),
     }
 }
 
@@ -150,57 +168,26 @@ fn standing_phrase(command: &TimedCommand) -> Option<String> {
 }
 
 /// A command with its time, as a clause that can follow "when".
-fn event(topic: &dyn Topic, command: &TimedCommand) -> Option<String> {
+fn event(topic: &dyn Topic, lab: &Lab, command: &TimedCommand) -> Option<String> {
     let words: Vec<&str> = command.text.split(' ').collect();
-    let noun = topic.node_noun();
-    let node = |name: &str| {
-        let is_word = name.len() > 1 && name.chars().all(|letter| letter.is_ascii_lowercase());
-        let title = topic.node_title(name);
-        title.unwrap_or_else(|| format!("{} {name}", if is_word { "the" } else { noun }))
-    };
-    let at = moment(Time::from_nanos(command.at));
-    if let Some(clause) = topic.event(&words) {
-        return Some(format!("{clause} at {at}"));
-    }
-    let clause = match words[..] {
-        ["crash", name] => format!("{} crashes", node(name)),
-        ["restart", name] => format!("{} restarts", node(name)),
-        ["restart", name, "--empty"] => format!("{} loses its disk", node(name)),
-        ["pause", name] => format!("{} freezes", node(name)),
-        ["resume", name] => format!("{} resumes", node(name)),
-        ["slow", name, "1"] => format!("{} returns to normal speed", node(name)),
-        ["slow", name, factor] if factor.starts_with("0.") => format!("{} speeds up", node(name)),
-        ["slow", name, factor] => format!("{} becomes {factor} times slower", node(name)),
-        ["clock", name, _] => format!("the clock of {} changes speed", node(name)),
-        ["offset", name, _] => format!("the clock of {} is reset", node(name)),
-        ["partition", sides] => {
-            let mut sides = sides.split('|');
-            match sides.find(|side| !side.contains([',', '-'])) {
-                Some(name) => format!("{} is cut off", node(name)),
-                None => "the network splits".to_owned(),
+    let clause = match topic.event(&words) {
+        Some(clause) => clause,
+        None if words == ["add"] => format!("another {} joins", topic.node_noun()),
+        None => {
+            let sentence = lab.describe_fault(&command.text)?;
+            let (first, rest) = sentence.trim_end_matches('.').split_once(' ')?;
+            // A node that stands for a person keeps its capital.
+            if PEOPLE.contains(&first) {
+                format!("{first} {rest}")
+            } else {
+                format!("{} {rest}", first.to_lowercase())
             }
         }
-        ["cut", link] => {
-            let (from, to) = link.split_once('>')?;
-            format!("the link from {} to {} is cut", node(from), node(to))
-        }
-        ["heal"] => "the network heals".to_owned(),
-        ["loss", "0"] => "the network stops losing messages".to_owned(),
-        ["loss", percent] => format!("the network starts losing {percent}% of messages"),
-        ["duplication", "0"] => "the network stops duplicating messages".to_owned(),
-        ["duplication", percent] => {
-            format!("the network starts duplicating {percent}% of messages")
-        }
-        ["latency", range] => format!("the latency becomes {}", latency(range)),
-        ["drop", _] => "a message is dropped".to_owned(),
-        ["duplicate", _] => "a message is duplicated".to_owned(),
-        ["delay", _, _] => "a message is delayed".to_owned(),
-        ["hold", _] => "a message is held back".to_owned(),
-        ["deliver", _] => "a message is delivered".to_owned(),
-        ["add"] => format!("another {noun} joins"),
-        _ => return None,
     };
-    Some(format!("{clause} at {at}"))
+    Some(format!(
+        "{clause} at {}",
+        moment(Time::from_nanos(command.at))
+    ))
 }
 
 /// A range such as "30-300ms", in words.

@@ -26,6 +26,8 @@ pub struct Figure {
     pub value: MetricValue,
     /// Such as "ms" or "%"; empty for a count.
     pub unit: &'static str,
+    /// A metric's description, such as "Calls that timed out."; empty for any other figure.
+    pub help: &'static str,
     /// A setting as its control shows it. A measurement has none, and is rounded instead.
     shown: Option<String>,
 }
@@ -103,7 +105,14 @@ impl Figures {
         for (name, value) in metrics_and_end(lab) {
             let mut specs = lab.info().metrics.iter();
             let spec = specs.find(|spec| spec.describes(&name));
-            figures.add(name, value, spec.map_or("", |spec| spec.unit));
+            let (unit, help) = spec.map_or(("", ""), |spec| (spec.unit, spec.help));
+            figures.0.push(Figure {
+                name,
+                value,
+                unit,
+                help,
+                shown: None,
+            });
         }
         topics::of(lab.info().name).measure(lab, since, &mut figures);
         for (spec, value) in lab.values().iter() {
@@ -117,6 +126,7 @@ impl Figures {
                 name: format!("{SETTING_PREFIX}{}", spec.name).into(),
                 value,
                 unit: "",
+                help: "",
                 shown: Some(shown),
             });
         }
@@ -134,6 +144,7 @@ impl Figures {
             name: name.into(),
             value: value.into(),
             unit,
+            help: "",
             shown: None,
         });
     }

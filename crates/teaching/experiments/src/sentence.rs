@@ -98,7 +98,7 @@ impl Measured<'_> {
         }
         let (lead, change) = match (self.comparison.question, &self.cause) {
             (Some(question), _) => ("If", question.condition.to_owned()),
-            (None, Some(cause)) => cause.lead(self.topic),
+            (None, Some(cause)) => cause.lead(self.topic, &self.comparison.after.labs()[panes[0]]),
             (None, None) => Default::default(),
         };
         let mut clauses = match *panes {

@@ -112,7 +112,7 @@ impl Measured<'_> {
 
     fn headline_sentence(&self, panes: &[usize]) -> Sentence {
         let (lead, change) = match &self.cause {
-            Some(cause) => cause.lead(self.topic),
+            Some(cause) => cause.lead(self.topic, &self.comparison.after.labs()[panes[0]]),
             None => ("With", "the lesson\u{2019}s setting".to_owned()),
         };
         let mut claims = Vec::new();

@@ -7,9 +7,11 @@ mod gossip;
 mod hashing;
 mod headline;
 mod quorums;
+mod raft;
 mod rate_limiting;
 mod requests;
 mod shares;
+mod tallies;
 
 use std::borrow::Cow;
 
@@ -142,6 +144,13 @@ pub(crate) fn of(system: &str) -> &'static dyn Topic {
         "gossip" => &gossip::Gossip,
         "bully" => &bully::Bully,
         "breaker" => &breaker::Breaker,
+        "raft" => &raft::Raft,
+        "kv" => &tallies::KV,
+        "canary" => &tallies::CANARY,
+        "transactions" => &tallies::TRANSACTIONS,
+        "registry" => &tallies::REGISTRY,
+        "stampede" => &tallies::STAMPEDE,
+        "rpc" => &tallies::RPC,
         _ => &headline::AnySystem,
     }
 }

@@ -129,7 +129,7 @@ pub struct Peer {
     /// The send time of the latest request that the peer has answered in this term.
     confirmed: Time,
     /// When its latest reply arrived.
-    last_heard: Time,
+    pub last_heard: Time,
 }
 
 /// The kind of election that a candidate starts.

@@ -6,7 +6,7 @@ use faultline_sim::{Entry, Fault, Kind, MessageAction, NodeId, Process, Span, Ti
 use faultline_view::chart::number;
 
 use super::{Lab, Scene, System};
-use crate::commands::{Names, fault_text};
+use crate::commands::{Names, Words, fault_text, read_fault};
 use crate::panels::seconds;
 
 /// Only this many of the latest trace entries are searched, so that a busy run costs little.
@@ -81,14 +81,24 @@ impl Lab {
         events
     }
 
+    /// The sentence for a command that is a fault, such as "Node 2 crashes."
+    pub fn describe_fault(&self, command: &str) -> Option<String> {
+        let words = Words::new(command).ok()?;
+        let fault = read_fault(&words, Names(self.running().names()))?;
+        Some(self.fault_sentence(&fault.ok()?))
+    }
+
     fn fault_sentence(&self, fault: &Fault) -> String {
         let title = |node: &NodeId| self.running().node_title(*node);
         let mention = |node: &NodeId| mid_sentence(title(node));
         let percentage_sentence = |verb: &str, percent: f64| {
             if percent > 0.0 {
-                format!("The network now {verb} {}% of messages.", number(percent))
+                format!(
+                    "The network starts {verb} {}% of messages.",
+                    number(percent)
+                )
             } else {
-                format!("The network no longer {verb} messages.")
+                format!("The network stops {verb} messages.")
             }
         };
         let names = Names(self.running().names());
@@ -123,7 +133,7 @@ impl Lab {
             },
             Fault::Clock { node, factor } => {
                 format!(
-                    "The clock of {} now runs at {factor} times normal speed.",
+                    "The clock of {} starts running at {factor} times normal speed.",
                     mention(node)
                 )
             }
@@ -132,11 +142,11 @@ impl Lab {
                 let direction = if *nanos < 0 { "behind" } else { "ahead" };
                 format!("The clock of {} is set {by} {direction}.", mention(node))
             }
-            Fault::Loss { percent } => percentage_sentence("loses", *percent),
-            Fault::Duplicate { percent } => percentage_sentence("duplicates", *percent),
-            Fault::Reorder { percent, .. } => percentage_sentence("reorders", *percent),
-            Fault::Latency { min, max } if min == max => format!("Messages now take {min}."),
-            Fault::Latency { min, max } => format!("Messages now take {min} to {max}."),
+            Fault::Loss { percent } => percentage_sentence("losing", *percent),
+            Fault::Duplicate { percent } => percentage_sentence("duplicating", *percent),
+            Fault::Reorder { percent, .. } => percentage_sentence("reordering", *percent),
+            Fault::Latency { min, max } if min == max => format!("The latency becomes {min}."),
+            Fault::Latency { min, max } => format!("The latency becomes {min} to {max}."),
             Fault::Link { from, to, change } => {
                 let what = match change.cut {
                     Some(true) => "is cut",

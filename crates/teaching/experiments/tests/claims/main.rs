@@ -13,6 +13,7 @@
 mod check;
 mod draw;
 mod false_requests;
+mod idle;
 mod oracles;
 mod replication;
 mod trace;

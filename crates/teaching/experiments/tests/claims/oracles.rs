@@ -4,6 +4,7 @@ mod breaker;
 mod bully;
 mod cluster;
 mod gossip;
+mod others;
 mod quorum;
 mod rate_limit;
 mod requests;
@@ -13,7 +14,6 @@ mod sharding;
 use std::collections::BTreeMap;
 
 use faultline_systems::{Lab, MetricValue};
-use faultline_view::comparison::Headline;
 
 use crate::trace::Trace;
 
@@ -52,20 +52,7 @@ pub fn facts(trace: &Trace, lab: &Lab) -> Facts {
         "service" => service::add(trace, &mut facts),
         "rate-limit" => rate_limit::add(trace, &mut facts),
         "breaker" => breaker::add(trace, &mut facts),
-        _ => replayed(lab, &mut facts),
+        _ => others::add(trace, lab, &mut facts),
     }
     facts
-}
-
-/// The facts of a system without a topic, whose sentence only repeats what the system says of
-/// itself. They come from a separate replay, which at least pins the run and the period.
-fn replayed(lab: &Lab, facts: &mut Facts) {
-    for (name, value) in lab.metrics() {
-        if !facts.figures.contains_key(&*name) {
-            facts.add(&name, value);
-        }
-    }
-    if let Some(headline) = Headline::of(&lab.view()) {
-        facts.add("headline", headline.brief().as_str());
-    }
 }

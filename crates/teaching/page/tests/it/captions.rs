@@ -158,7 +158,7 @@ fn a_step_without_captions_shows_events_of_its_run_once_they_have_happened() {
             };
             let pane = tab.state.stage_view().followed(tab.session());
             let mut events = events_between(tab.session().lab(pane), from, until, u64::MAX);
-            events.retain(|(_, sentence)| !sentence.starts_with("Messages now take"));
+            events.retain(|(_, sentence)| !sentence.starts_with("The latency becomes"));
             let (seen, _) = watch(&mut tab);
             assert!(seen.len() <= 4, "{seen:#?}");
             for DisplayedText { words, since, .. } in &seen {

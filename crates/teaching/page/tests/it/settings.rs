@@ -166,15 +166,14 @@ fn a_change_in_mid_run_plays_on_in_the_same_view() {
 
 #[test]
 fn a_control_says_when_its_value_does_not_describe_the_run() {
-    let mut tab = Tab::paused(SHARDING);
+    let tab = Tab::paused(SHARDING);
     let caveat = |tab: &Tab, name| tab.setting(name, Panes::All).caveat(tab.session());
     assert_says(caveat(&tab, "change").unwrap(), "timeline");
     assert_eq!(caveat(&tab, "virtual_nodes"), None);
-    tab.adjust_in(SECOND, "strategy", "modulo");
-    assert_says(
-        caveat(&tab, "virtual_nodes").unwrap(),
-        "Unused while Strategy",
-    );
+    let mut playground = Tab::paused("#/sharding");
+    playground.adjust("strategy", "modulo").rest();
+    let sentence = playground.adjust("virtual_nodes", "7").rest().sentence();
+    assert_says(sentence, "makes no difference here");
 }
 
 #[test]

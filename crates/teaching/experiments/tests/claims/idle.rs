@@ -1,0 +1,90 @@
+//! A setting that a run ignores says so, and the advice that follows has been tried.
+
+use faultline_run::{Panes, Run};
+use faultline_session::playground;
+
+use crate::check::Checked;
+use crate::draw::opened;
+
+/// A system, some parameters, another parameter, and its values for which those are ignored.
+const IGNORED_PARAMS: &[(&str, &[&str], &str, &[&str])] = &[
+    (
+        "sharding",
+        &["virtual_nodes"],
+        "strategy",
+        &["modulo", "rendezvous", "jump"],
+    ),
+    ("service", &["rate"], "arrivals", &["closed", "none"]),
+    (
+        "service",
+        &["concurrency"],
+        "arrivals",
+        &["poisson", "even", "none"],
+    ),
+    ("service", &["slow_load_factor"], "slow_node", &["0"]),
+    (
+        "breaker",
+        &["threshold", "recovery", "probes"],
+        "breaker",
+        &["off"],
+    ),
+    ("breaker", &["backoff", "retry_pause"], "retries", &["0"]),
+    ("stampede", &["keys", "gap"], "asks", &["once"]),
+    (
+        "stampede",
+        &["stale_for"],
+        "protection",
+        &["none", "single-flight", "jitter", "early"],
+    ),
+    (
+        "stampede",
+        &["beta"],
+        "protection",
+        &["none", "single-flight", "jitter", "stale-lock"],
+    ),
+    (
+        "rpc",
+        &["dedup", "keep", "keep_for"],
+        "semantics",
+        &["at-least-once"],
+    ),
+];
+
+fn sentence(system: &str, settings: &[(&str, &str)], param: &str, values: [&str; 2]) -> String {
+    let system = faultline_systems::find(system).unwrap();
+    let [before, after] = values.map(|value| {
+        let mut run: Run = playground::opening(system);
+        for (name, value) in settings.iter().chain(&[(param, value)]) {
+            run.set(Panes::All, &[((*name).to_owned(), (*value).to_owned())]);
+        }
+        opened(run, |_| {})
+    });
+    Checked::of([&before, &after]).summary.sentence.to_string()
+}
+
+#[test]
+fn a_parameter_that_is_ignored_is_said_to_make_no_difference() {
+    let mut wrong = Vec::new();
+    for (system, params, other, values) in IGNORED_PARAMS {
+        let specs = faultline_systems::find(system).unwrap().params.iter();
+        for spec in specs.filter(|spec| params.contains(&spec.name)) {
+            let ends = spec.kind.extremes();
+            let ends = [ends[0], ends[1]].map(|end| end.to_string());
+            for value in *values {
+                let text = sentence(system, &[(other, value)], spec.name, [&ends[0], &ends[1]]);
+                println!("{other}={value}: {text}");
+                wrong.extend((!text.contains("makes no difference here")).then_some(text));
+            }
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn advice_names_a_setting_with_which_the_change_matters() {
+    let protection = [("protection", "single-flight")];
+    let advice = sentence("stampede", &protection, "beta", ["1", "4"]);
+    assert!(advice.ends_with("Early expiry\u{201d}."), "{advice}");
+    let followed = sentence("stampede", &[("protection", "early")], "beta", ["1", "4"]);
+    assert!(!followed.contains("no difference"), "{followed}");
+}

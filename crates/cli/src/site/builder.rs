@@ -142,6 +142,9 @@ impl<'a> Builder<'a> {
         } else {
             Assembly::for_publishing(selection, course, title, &runner, cache)
         };
+        if let Some(leak) = assembly.leak() {
+            return Err(Failure::Failed(leak.to_owned()));
+        }
         for folder in FOLDERS {
             site.replace_folder(folder, Files::new());
         }

@@ -255,6 +255,22 @@ fn no_arrangement_of_steps_publishes_a_briefs_answer() {
 }
 
 #[test]
+fn a_lesson_that_starts_from_the_answer_to_another_is_not_published() {
+    let scratch = course("brief-sequel");
+    fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
+    succeeds(scratch.call("new tickets --brief"));
+    succeeds(scratch.call("new sequel --brief"));
+    succeeds(scratch.call(SITE));
+    let answer = scratch.read("lessons/60-tickets/solution.design.toml");
+    scratch.write("lessons/61-sequel/starter.design.toml", answer);
+    let refused = scratch.call(SITE);
+    let message = String::from_utf8_lossy(&refused.stderr);
+    assert!(!refused.status.success());
+    let expected = "61-sequel shows a design that wins the brief of 60-tickets";
+    assert!(message.contains(expected), "{message}");
+}
+
+#[test]
 fn a_course_written_for_release_0_3_0_is_published() {
     let scratch = course("released-templates");
     fs::remove_dir_all(scratch.0.join("lessons")).unwrap();

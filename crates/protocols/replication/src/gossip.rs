@@ -252,6 +252,14 @@ impl System for Gossip {
         &INFO
     }
 
+    fn is_unfinished(run: &Scene<Self>, metric: &str) -> bool {
+        match metric {
+            "spread_ms" => run.system.spread.goes_on(),
+            "catch_up_ms" => run.system.catch_up.goes_on(),
+            _ => false,
+        }
+    }
+
     metrics! { |run|
         /// Time from the last update until every live node had it, so far; 0 before any update.
         "spread_ms" ["ms"] = run.system.spread.span(run.now()).unwrap_or_default();

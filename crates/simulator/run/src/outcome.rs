@@ -49,14 +49,15 @@ pub type Numbers = Vec<(String, Number)>;
 /// in nanoseconds. No metric has such a name.
 const EARLY_END: &str = "ended early: ";
 
-/// A run's numeric metrics at its cursor. If it ended early, the metrics that were cut short are
-/// left out, so that nothing can average them with those of complete runs, and [`early_end`] says
-/// why.
+/// A run's numeric metrics at its cursor. Those that were not measured or were cut short are left
+/// out, so that nothing can average them with those of complete runs. If the run ended early,
+/// [`early_end`] says why.
 pub fn numbers(lab: &Lab) -> Numbers {
     let end = lab.early_end();
     let metrics = lab.metrics().into_iter();
     let mut numbers: Numbers = metrics
         .filter(|(name, _)| !end.as_ref().is_some_and(|end| end.cuts_short(name)))
+        .filter(|(name, value)| lab.is_measured(name, value))
         .filter_map(|(name, value)| Some((name.to_string(), Number::of(&value)?)))
         .collect();
     numbers.extend(end.map(|end| {

@@ -47,7 +47,7 @@ pub use spacetime::{MessageEdit, SpaceTimeModel, Window, message_command, space_
 pub use system::{OwnCommand, Programmable, ReadCommand, System};
 pub use topology::{on_circle, status, topology};
 
-use crate::Metrics;
+use crate::{MetricValue, Metrics};
 use model::LabModel;
 use scene::{DynScene, MonitoredScene, SystemCommand};
 
@@ -474,6 +474,13 @@ impl Lab {
     /// The metrics at the cursor.
     pub fn metrics(&self) -> Metrics {
         self.running().metrics()
+    }
+
+    /// Whether a metric's value is a measurement. It is not if it is a duration that has yet to
+    /// end, or the latency of no request at all, which reads 0.
+    pub fn is_measured(&self, metric: &str, value: &MetricValue) -> bool {
+        let is_empty = metric.starts_with("latency_ms") && *value == MetricValue::Float(0.0);
+        !is_empty && !self.running().is_unfinished(metric)
     }
 
     /// The properties at the cursor.

@@ -255,9 +255,16 @@ impl Curves {
         self.samples_of(self.plan.metric_of(line), line, stop)
     }
 
-    /// A point over its seeds, in the metric's own unit; none for a gap.
+    /// A point over its seeds, in the metric's own unit; none for a gap. A complete run that lacks
+    /// the metric leaves one, because the other seeds alone would flatter the point.
     pub fn point(&self, line: usize, stop: usize) -> Option<Summary> {
-        summarise(&self.samples(line, stop))
+        let lacks_metric = |run: usize| {
+            self.results[run].is_some()
+                && self.unfinished_run(run).is_none()
+                && self.sample(run, self.plan.metric_of(line)).is_none()
+        };
+        let is_whole = !self.runs_at(line, stop).any(lacks_metric);
+        summarise(&self.samples(line, stop)).filter(|_| is_whole)
     }
 
     /// A formula's prediction for a point, in the metric's own unit.

@@ -119,6 +119,7 @@ impl Assembly {
         );
         withheld.has_edited_notes = has_edited_notes;
         solutions::withhold_debriefs(&mut selection, &mut course, &private, &mut withheld);
+        withheld.leak = solutions::answer_elsewhere(&selection, &course, &private, &secret);
         let goals = solutions::goal_files(&selection, &course, &mut withheld);
         let mut assembly = Self::with(&selection, course, title, &playgrounds);
         assembly.files.extend(goals.into_iter().map(in_course));
@@ -201,6 +202,11 @@ impl Assembly {
             name(&public),
             name(&private)
         )
+    }
+
+    /// Why the site must not be published: it would give away an answer that is to be withheld.
+    pub fn leak(&self) -> Option<&str> {
+        self.withheld.leak.as_deref()
     }
 
     /// Warnings about edits that no longer apply, and about content that is still published without

@@ -15,7 +15,7 @@ use faultline_curriculum::{Block, Course, Inline, Lesson};
 use faultline_lessons::Playgrounds;
 use faultline_run::Runner;
 
-pub use debriefs::withhold_debriefs;
+pub use debriefs::{answer_elsewhere, withhold_debriefs};
 use exercise::Exercise;
 pub use goals::goal_files;
 
@@ -38,6 +38,8 @@ pub struct Withheld {
     pub notes: Vec<String>,
     /// Warnings about content that stays, although it helps with an exercise.
     pub warnings: Vec<String>,
+    /// An answer that could not be left out.
+    pub leak: Option<String>,
 }
 
 /// Takes the solutions and notes out of those lessons of a course that `original` has unedited. The

@@ -58,6 +58,9 @@ fn write_all(lessons: &Path, site: &Path, cache: &Path) -> Result<()> {
     let (selection, course) = checkout::read(&FileSystem, lessons)?;
     let cache = Cache::new(&FileSystem, Some(cache.to_owned()));
     let assembly = Assembly::for_publishing(&selection, course, None, &engine(), &cache);
+    if let Some(leak) = assembly.leak() {
+        return Err(leak.into());
+    }
     println!("  {}", assembly.summary());
     let (files, warnings) = assembly.complete(maker(&cache));
     (assembly.warnings().iter().chain(&warnings))

@@ -194,6 +194,7 @@ pub(super) trait DynScene {
     fn write(&self, erased: &SystemCommand) -> String;
     fn typed(&self, line: &CommandLine) -> ReadTyped;
     fn is_awaited(&self) -> bool;
+    fn is_unfinished(&self, metric: &str) -> bool;
     fn early_end(&self) -> Option<EarlyEnd>;
     fn transactions(&self) -> Vec<Transaction>;
     fn buys_machines(&self) -> bool;
@@ -317,6 +318,10 @@ impl<S: System> DynScene for MonitoredScene<S> {
 
     fn is_awaited(&self) -> bool {
         S::is_awaited(&self.scene)
+    }
+
+    fn is_unfinished(&self, metric: &str) -> bool {
+        S::is_unfinished(&self.scene, metric)
     }
 
     fn early_end(&self) -> Option<EarlyEnd> {

@@ -154,6 +154,12 @@ pub trait System: Clone + 'static {
         false
     }
 
+    /// Whether a metric is a duration that has not ended, and so only counts the time so far.
+    fn is_unfinished(run: &Scene<Self>, metric: &str) -> bool {
+        let _ = (run, metric);
+        false
+    }
+
     /// When and why the run stopped doing its work, for a system that a failure can halt.
     fn early_end(run: &Scene<Self>) -> Option<EarlyEnd> {
         let _ = run;

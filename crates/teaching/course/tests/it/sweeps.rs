@@ -496,3 +496,20 @@ fn a_falling_curve_is_labelled_where_it_begins() {
         );
     }
 }
+
+#[test]
+fn a_figure_that_was_never_measured_leaves_a_gap() {
+    for (name, vary, metric) in [
+        ("gossip", ("period", "50ms,10s"), "spread_ms"),
+        ("service", ("latency", "1ms,1s"), "latency_ms_p95"),
+    ] {
+        let run = Run {
+            at: 1_900_000_000,
+            ..Run::of_system(name, 1)
+        };
+        let plan = Plan::new(system(name), run, vary, metric).unwrap();
+        let curves = Curves::compute(plan, None).unwrap();
+        let points = [0, 1].map(|stop| curves.point(0, stop).is_some());
+        assert_eq!(points, [true, false], "{name}");
+    }
+}

@@ -1,6 +1,8 @@
 //! Removes anything that shows a winning design for a design brief, including the *debrief*: the
 //! steps after the brief, which discuss its solution.
 
+use std::collections::BTreeSet;
+
 use faultline_briefs::Brief;
 use faultline_compiler::{Selection, goals_of, sweeps_of, withhold};
 use faultline_curriculum::{Block, Course, Inline, Lesson, Step};
@@ -54,6 +56,36 @@ pub fn withhold_debriefs(
         lesson.failures.clear();
         withhold(selection, &lesson.slug, &ids);
     }
+}
+
+/// Describes a lesson that still shows a winning design for another lesson's brief, whose solution
+/// is `secret`. That may be its very starter, which cannot be left out.
+pub fn answer_elsewhere(
+    selection: &Selection,
+    course: &Course,
+    original: &Course,
+    secret: &BTreeSet<String>,
+) -> Option<String> {
+    let unedited = selection.without_edits();
+    let mut lessons = original.lessons.iter();
+    lessons.find_map(|lesson| {
+        let slug = secret.get(&lesson.slug)?;
+        let goals = goals_of(unedited.files(), lesson);
+        let briefs: Vec<_> = goals.iter().flat_map(Brief::of).collect();
+        let briefs = (!briefs.is_empty()).then_some(Briefs(briefs))?;
+        let shows_answer = |other: &&Lesson| {
+            let moments = (0..other.steps.len()).map(|step| other.moment(step));
+            let goals = goals_of(selection.files(), other).into_iter();
+            let mut runs = moments.chain(goals.map(|goal| goal.start));
+            runs.any(|run| run.system == lesson.opening.system && briefs.are_answered_in(&run))
+        };
+        let mut others = course.lessons.iter().filter(|other| other.slug != *slug);
+        let other = &others.find(shows_answer)?.slug;
+        Some(format!(
+            "{other} shows a design that wins the brief of {slug}; change that design, or list \
+             {slug} under `with_solutions` in course.toml"
+        ))
+    })
 }
 
 /// A lesson's briefs in order, of which there is at least one.

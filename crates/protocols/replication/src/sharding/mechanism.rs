@@ -180,7 +180,12 @@ fn progress(run: &Scene<Sharding>, held: &[KeySet]) -> String {
     let is_transfer = |flight: Flight<'_, Message>| matches!(flight.message, Message::Transfer(_));
     match (system.lost, system.misplaced, &system.change) {
         (0, 0, None) => String::new(),
-        (0, 0, Some(_)) => format!("{} moved.", count(system.moved)),
+        (0, 0, Some(change)) => {
+            // Keys that an unfinished change had left to move are not this one's doing.
+            let owned = system.nodes().owned.iter().zip(&change.before.owned);
+            let gained = owned.map(|(has, had)| has.difference_count(had)).sum();
+            format!("{} moved.", count(gained))
+        }
         (0, remaining, _) => {
             // As in the nodes' own counts, a key has moved once its owner has it.
             let owned = system.nodes().owned.iter().zip(held);

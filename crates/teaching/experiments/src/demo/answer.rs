@@ -1,14 +1,13 @@
 //! Writes the sentence that describes the effect of a visitor's move, once the run has shown it.
 
-use faultline_design::value::time_text;
 use faultline_sim::Span;
-use faultline_systems::text::{capitalised, counted};
-use faultline_systems::{Lab, bully, gossip};
+use faultline_systems::Lab;
+use faultline_systems::text::capitalised;
 
 use super::catalogue::{BURST_REQUESTS, is_down, numbered_nodes};
 use super::{Demo, Move};
-use crate::topics;
-use crate::words::{Readings, instead_of};
+use crate::Figures;
+use crate::template::{Reference, Side, Template};
 
 /// The type of [`answer`], which a page loads on demand.
 pub type Answerer = fn(&Demo, &Move, &Lab, &Lab) -> Option<String>;
@@ -24,38 +23,43 @@ const AGREEMENT_WAIT: Span = Span::from_secs(12);
 /// Describes a move's effect by comparing the run `now` with its state just `before` the move; none
 /// until the effect can be seen.
 pub fn answer(demo: &Demo, last_move: &Move, before: &Lab, now: &Lab) -> Option<String> {
-    let change = Change {
+    let mut change = Change {
         last_move,
-        before,
-        now,
+        lab: now,
+        elapsed: now.now().since(before.now()),
+        before: Figures::of(before, before.now()),
+        now: Figures::of(now, before.now()),
     };
-    let clause = match demo.system {
-        "service" => change.server_share(),
-        "rate-limit" => change.burst(),
-        "sharding" => change.moved_keys(),
-        "quorum" => change.availability(),
-        "gossip" => change.spread(),
-        "bully" => change.election(),
-        _ => change.breaker(),
+    let template = match demo.system {
+        "service" => change.server_share()?,
+        "rate-limit" => change.burst()?.to_owned(),
+        "sharding" => change.moved_keys()?,
+        "quorum" => change.availability()?.to_owned(),
+        "gossip" => change.spread()?.to_owned(),
+        "bully" => change.election()?.to_owned(),
+        _ => change.breaker()?.to_owned(),
     };
-    clause.map(|clause| capitalised(&clause) + ".")
+    let lookup = |side, reference: &Reference| match side {
+        Side::Before => Some((0, change.before.get(&reference.name)?)),
+        Side::After => Some((0, change.now.get(&reference.name)?)),
+    };
+    let clause = Template::parse(&template).and_then(|it| it.fill(&lookup, &mut Vec::new()));
+    Some(capitalised(&clause.expect("the templates quote only what was measured")) + ".")
 }
 
+/// A run's figures at a move and now. Its methods give templates for the move's effect.
 struct Change<'a> {
     last_move: &'a Move,
-    before: &'a Lab,
-    now: &'a Lab,
+    lab: &'a Lab,
+    elapsed: Span,
+    before: Figures,
+    now: Figures,
 }
 
 impl Change<'_> {
-    fn elapsed(&self) -> Span {
-        self.now.now().since(self.before.now())
-    }
-
     /// How much a counter has grown since the move.
     fn added(&self, metric: &str) -> u64 {
-        let [before, now] = [self.before, self.now].map(|lab| Readings::of(lab).count(metric));
-        now - before
+        (self.now.number(metric) - self.before.number(metric)) as u64
     }
 
     /// The node that the command names.
@@ -63,134 +67,127 @@ impl Change<'_> {
         self.last_move.command.split(' ').nth(1).unwrap_or_default()
     }
 
-    /// The main effect, as the system's playground would describe it.
-    fn effect(&self, system: &str) -> Option<String> {
-        Some(topics::of(system).finding(self.now, None).effect)
-    }
-
     /// Describes the server's share of requests, once a whole window has passed since the move. The
     /// shares on the stage are measured over that window.
     fn server_share(&self) -> Option<String> {
-        let window = self.now.values().span("window");
-        if self.elapsed() < window {
-            return None;
-        }
-        let metric = format!("node.{}.share_percent", self.node());
-        let [before, now] = [self.before, self.now].map(|lab| Readings::of(lab).number(&metric));
-        let [before, now] = [before, now].map(|share| format!("{share:.0}%"));
-        let contrast = instead_of(&now, Some(before));
-        Some(format!(
-            "over the next {}, it gets {now} of the requests{contrast}",
-            time_text(window)
-        ))
+        let share = format!("node.{}.share_percent:0", self.node());
+        (self.elapsed >= self.lab.values().span("window")).then(|| {
+            format!(
+                "over the next {{param.window}}, it gets {{{share}}} of the \
+                 requests{{instead of {share}}}"
+            )
+        })
     }
 
-    fn burst(&self) -> Option<String> {
-        let metric = |name: &str| format!("client.{}.{name}", self.node());
-        let count = |name: &str| Readings::of(self.now).count(&metric(name));
-        if self.added(&metric("sent")) == 0 || count("sent") > count("allowed") + count("rejected")
-        {
+    fn burst(&mut self) -> Option<&'static str> {
+        let names = ["sent", "allowed", "rejected"];
+        let names = names.map(|name| format!("client.{}.{name}", self.node()));
+        let [sent, passed, rejected] = names.each_ref().map(|name| self.now.number(name));
+        let is_waiting = sent > passed + rejected;
+        let [sent, passed, rejected] = names.map(|name| self.added(&name));
+        if sent == 0 || is_waiting {
             return None;
         }
-        let [passed, rejected] = ["allowed", "rejected"].map(|name| self.added(&metric(name)));
+        self.now.add("burst.passed", passed, "");
+        self.now.add("burst.rejected", rejected, "");
+        self.now.add("burst.ended", passed + rejected, "");
         Some(match passed {
             // The counts also include some of the user's ordinary requests, which cannot be told
             // from those of the burst, so describe them together.
             _ if passed + rejected != BURST_REQUESTS => {
-                format!(
-                    "the bucket runs out of tokens, and rejects {rejected} of this user\u{2019}s last {} requests",
-                    passed + rejected
-                )
+                "the bucket runs out of tokens, and rejects {burst.rejected} of this \
+                 user\u{2019}s last {burst.ended} requests"
             }
-            0 => format!("the bucket is empty, so all {rejected} are rejected"),
-            _ => format!(
-                "the bucket has {} for them, so {rejected} are rejected",
-                counted(passed, "token", "tokens")
-            ),
+            0 => "the bucket is empty, so all {burst.rejected} are rejected",
+            _ => {
+                "the bucket has {burst.passed|1: # token|# tokens} for them, so {burst.rejected} \
+                 are rejected"
+            }
         })
     }
 
     fn moved_keys(&self) -> Option<String> {
-        let is_settled = Readings::of(self.now).count("keys_misplaced") == 0;
-        (self.elapsed() >= Span::from_secs(1) && is_settled).then(|| self.effect("sharding"))?
+        let is_settled = self.elapsed >= Span::from_secs(1) && !self.now.has("keys_misplaced");
+        let flow = match (self.now.get("only_receiver"), self.now.get("only_sender")) {
+            (Some(_), _) => ", all to node {only_receiver}",
+            (_, Some(_)) => ", all from node {only_sender}",
+            _ => "",
+        };
+        is_settled.then(|| format!("{{reassigned_percent}} of the keys move{flow}"))
     }
 
-    fn availability(&self) -> Option<String> {
+    fn availability(&self) -> Option<&'static str> {
         let [ok, failed] = ["ok", "failed"].map(|outcome| {
             self.added(&format!("reads_{outcome}")) + self.added(&format!("writes_{outcome}"))
         });
         if ok + failed < QUORUM_REQUESTS {
             return None;
         }
-        let nodes = numbered_nodes(self.now);
-        let up = nodes.iter().filter(|node| !is_down(self.now, node)).count();
+        let nodes = numbered_nodes(self.lab);
+        let up = nodes.iter().filter(|node| !is_down(self.lab, node)).count();
         // Require at least two results, because a request that was in flight during the move may
         // have succeeded or failed.
         match (up, ok, failed) {
-            (0, _, 2..) => Some("no node is left, so reads and writes fail".to_owned()),
-            (1, _, 2..) => Some("one node is not a quorum, so reads and writes fail".to_owned()),
-            (2, 2.., _) => Some("two nodes are a quorum, so reads and writes succeed".to_owned()),
-            (3, 2.., _) => Some("all three are up, and reads and writes succeed".to_owned()),
+            (0, _, 2..) => Some("no node is left, so reads and writes fail"),
+            (1, _, 2..) => Some("one node is not a quorum, so reads and writes fail"),
+            (2, 2.., _) => Some("two nodes are a quorum, so reads and writes succeed"),
+            (3, 2.., _) => Some("all three are up, and reads and writes succeed"),
             _ => None,
         }
     }
 
-    fn spread(&self) -> Option<String> {
-        let has_spread = self.added("updates") > 0 && gossip::Summary::of(self.now).is_finished;
-        has_spread.then(|| self.effect("gossip"))?
+    fn spread(&self) -> Option<&'static str> {
+        let has_spread = self.added("updates") > 0 && self.now.has("finished");
+        has_spread.then_some("the update reaches everyone in {spread_rounds|1: # round|# rounds}")
     }
 
-    fn election(&self) -> Option<String> {
-        let readings = Readings::of(self.now);
-        let [before, now] = [self.before, self.now].map(bully::Summary::of);
-        let up = readings.count("nodes_up");
-        let Some(leader) = now.leader else {
-            return (up == 0).then(|| "no node is left to lead".to_owned());
+    fn election(&self) -> Option<&'static str> {
+        let now = &self.now;
+        let nodes = numbered_nodes(self.lab);
+        let Some(highest) = nodes.iter().rfind(|node| !is_down(self.lab, node)) else {
+            return Some("no node is left to lead");
         };
-        let nodes = numbered_nodes(self.now);
-        let highest = nodes.iter().rfind(|node| !is_down(self.now, node))?;
-        let is_agreed = readings.count("leaders") == 1 && readings.count("followers") == up;
+        let leader = now.has("leader").then(|| now.number("leader"))?;
+        let is_agreed =
+            now.number("leaders") == 1.0 && now.number("followers") == now.number("nodes_up");
         if !is_agreed || *highest != leader.to_string() {
             // Leader announcements that cross in flight can leave the nodes disagreeing for good,
             // so report that after a while instead of waiting for ever.
-            return (self.elapsed() >= AGREEMENT_WAIT)
-                .then(|| "the nodes now disagree about who leads".to_owned());
+            return (self.elapsed >= AGREEMENT_WAIT)
+                .then_some("the nodes now disagree about who leads");
         }
-        if before.leader == now.leader {
-            let is_over = self.elapsed() >= ELECTION_WAIT;
-            return is_over.then(|| format!("node {leader} still leads, as the highest live node"));
+        if self.before.number("leader") == leader {
+            let is_over = self.elapsed >= ELECTION_WAIT;
+            return is_over.then_some("node {leader} still leads, as the highest live node");
         }
-        let is_takeover = now.takeover != before.takeover
-            && now.takeover.is_some_and(|latest| latest.leader == leader);
-        if is_takeover && !now.is_split() {
-            self.effect("bully")
+        // Time a takeover only if this very move left the cluster without a leader.
+        let has_crashed_leader = self.before.number("leader").to_string() == self.node();
+        if has_crashed_leader && now.has("successor") && now.number("successor") == leader {
+            Some("node {leader} takes over after {takeover_ms}")
         } else {
-            Some(format!(
-                "node {leader} takes the lead, as the highest live node"
-            ))
+            Some("node {leader} takes the lead, as the highest live node")
         }
     }
 
-    fn breaker(&self) -> Option<String> {
-        let [before, now] = [self.before, self.now].map(|lab| Readings::of(lab).text("state"));
+    fn breaker(&self) -> Option<&'static str> {
+        let [before, now] = [&self.before, &self.now].map(|figures| figures.text("state"));
         if self.last_move.command == "fail" {
             if now != "open" || self.added("spared") == 0 {
                 return None;
             }
-            let threshold = self.now.values().int("threshold");
             return Some(if before == "closed" {
-                format!("after {threshold} failures the breaker opens, and requests fail fast")
+                "after {param.threshold} failures the breaker opens, and requests fail fast"
             } else {
-                "the breaker is open, so requests fail fast".to_owned()
+                "the breaker is open, so requests fail fast"
             });
         }
         if now != "closed" || self.added("ok") == 0 {
             return None;
         }
         Some(if self.added("closed") > 0 {
-            "a trial request succeeds, so the breaker closes again".to_owned()
+            "a trial request succeeds, so the breaker closes again"
         } else {
-            "requests succeed again, and the breaker stays closed".to_owned()
+            "requests succeed again, and the breaker stays closed"
         })
     }
 }

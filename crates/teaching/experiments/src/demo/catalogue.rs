@@ -1,12 +1,11 @@
 //! The seven demonstrations, and their moves.
 
 use faultline_sim::Time;
-use faultline_systems::Lab;
+use faultline_systems::{Lab, MetricValue};
 use faultline_view::NodeStatus;
 
 use super::{Demo, Move};
 use crate::question::Changes;
-use crate::words::Readings;
 
 /// A slow server's speed, as the command `size` takes it.
 const SLOW_SERVER_SIZE: &str = "0.25";
@@ -244,7 +243,8 @@ fn update(node: &str) -> Move {
 }
 
 fn election_move(lab: &Lab, node: &str) -> Move {
-    if Readings::of(lab).count("leader").to_string() == node {
+    let leader = MetricValue::Int(node.parse().unwrap_or(-1));
+    if lab.metrics().contains(&("leader".into(), leader)) {
         Move::new(["Crash", "crashed"], "the leader", format!("crash {node}"))
     } else {
         crash_or_restart(lab, node)

@@ -121,6 +121,26 @@ fn overlapping_bursts_are_counted_together() {
     );
 }
 
+#[test]
+fn a_move_is_not_credited_with_the_one_before() {
+    let mut ring = Visit::to("sharding");
+    ring.live.press();
+    ring.watch(1);
+    assert_eq!(
+        ring.press(),
+        "You added a node. 19.3% of the keys move, all to node E."
+    );
+    let caption = ring.live.playback().view(0).mechanism.describe().join(" ");
+    assert!(caption.contains("193\u{a0}keys moved"), "{caption}");
+
+    let mut election = Visit::to("bully");
+    let words = [(); 3].map(|()| election.press());
+    assert!(
+        words[2].ends_with("Node 4 takes over after 2.9 s."),
+        "{words:?}"
+    );
+}
+
 proptest! {
     #![proptest_config(crate::seeded(6, 200))]
 

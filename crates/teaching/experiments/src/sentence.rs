@@ -145,16 +145,6 @@ impl Measured<'_> {
 
     fn clauses(&self, pane: usize) -> Vec<Clause> {
         let mut findings = self.topic.findings(&self.runs(pane));
-        // TEMPORARY: delete this with `OldFinding`.
-        if findings.is_empty() {
-            let before = self.comparison.before.map(|run| &run.labs()[pane]);
-            let old = self
-                .topic
-                .finding(&self.comparison.after.labs()[pane], before);
-            findings.push(Rank::Effect.says(old.effect));
-            let detail = old.detail.trim().trim_end_matches('.').to_owned();
-            findings.extend((!detail.is_empty()).then(|| Rank::Detail.says(detail)));
-        }
         findings.sort_by_key(|finding| finding.rank);
         let clauses = findings.iter().map(|finding| self.clause(pane, finding));
         clauses.collect()

@@ -41,14 +41,9 @@ pub(crate) trait Topic {
         None
     }
 
-    /// The word for the nodes that have numbers or letters for names.
+    /// The word for the nodes that can be added.
     fn node_noun(&self) -> &'static str {
         "node"
-    }
-
-    /// The words for a node whose name would not do, such as "the greedy user" for `bad`.
-    fn node_title(&self, _name: &str) -> Option<String> {
-        None
     }
 
     /// Adds whatever the findings need beyond the system's metrics. The reader acted at `since`,
@@ -56,9 +51,7 @@ pub(crate) trait Topic {
     fn measure(&self, _lab: &Lab, _since: Time, _figures: &mut Figures) {}
 
     /// Everything worth saying of a run. At least one finding must be a harm or an effect.
-    fn findings(&self, _runs: &Runs) -> Vec<Finding> {
-        Vec::new()
-    }
+    fn findings(&self, runs: &Runs) -> Vec<Finding>;
 
     /// Whether a figure tells what happened in the run. One that only follows from the settings may
     /// differ although a change has made no difference.
@@ -71,17 +64,6 @@ pub(crate) trait Topic {
     fn why_idle(&self, _param: &str, _figures: &Figures) -> Option<&'static str> {
         None
     }
-
-    /// TEMPORARY: delete this and `OldFinding` once the last topic has `findings`.
-    fn finding(&self, _after: &Lab, _before: Option<&Lab>) -> OldFinding {
-        OldFinding::default()
-    }
-}
-
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct OldFinding {
-    pub effect: String,
-    pub detail: String,
 }
 
 /// One pane's figures in both runs. A topic chooses its words from these alone.

@@ -108,11 +108,6 @@ impl Topic for Breaker {
         })
     }
 
-    fn node_title(&self, name: &str) -> Option<String> {
-        let number: u32 = name.strip_prefix('c')?.parse().ok()?;
-        Some(format!("client {number}"))
-    }
-
     fn measure(&self, lab: &Lab, _since: Time, figures: &mut Figures) {
         let report = Report::of(lab);
         figures.add("attempts_failed", report.failed, "");

@@ -110,10 +110,6 @@ impl Topic for RateLimiting {
         })
     }
 
-    fn node_title(&self, name: &str) -> Option<String> {
-        User::named(name).map(|user| user.to_string())
-    }
-
     fn measure(&self, lab: &Lab, _since: Time, figures: &mut Figures) {
         let Report { users, waiting } = Report::of(lab);
         // A leaky bucket admits a burst, but does not let it through as one.

@@ -18,7 +18,9 @@ const EVENTS_MAX: u64 = 60_000;
 pub fn assert_true_claims(system: &'static SystemInfo, record: fn(&mut Session)) {
     let mut faults = Vec::new();
     for seed in faultline_testing::seeds(40, 400) {
-        let mut rng = Pcg64::seed_from_u64(seed);
+        // Each system gets other draws from the same seed.
+        let salt: u64 = system.name.bytes().map(u64::from).sum();
+        let mut rng = Pcg64::seed_from_u64(seed << 16 | salt);
         let scenario = system.playground.scenarios.choose(&mut rng);
         let scenario = scenario.filter(|scenario| scenario.code.is_empty() && rng.random_bool(0.3));
         let mut steps = Vec::from_iter(scenario.map(|scenario| scenario.title.to_owned()));

@@ -17,6 +17,7 @@ use crate::app::handover::Handover;
 use crate::app::part::Lazy;
 use crate::content::{LoadFailed, load_style};
 use crate::lazy::lazy;
+use crate::lesson_page::remote::StateReader;
 use crate::workspace::intent::Workspace;
 
 /// Draws a chart in SVG. It is a closure so that the drawing code stays in the lazily loaded module
@@ -65,7 +66,7 @@ pub struct Sweeps {
     /// The chart of the current step.
     pub step: RenderStep,
     /// The contents of *Plot a sweep*, and whether it starts from the current step's chart.
-    pub what_if: fn(&Workspace, Rc<Handover>, bool) -> Html,
+    pub what_if: fn(&Workspace, StateReader, Rc<Handover>, bool) -> Html,
 }
 
 lazy! { sweeps:

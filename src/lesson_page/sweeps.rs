@@ -6,6 +6,7 @@ use faultline_page::Message;
 use faultline_page::state::{Modal, Placement};
 use yew::prelude::*;
 
+use super::remote::StateReader;
 use super::view::PageView;
 use crate::app::el::{El, button_of};
 use crate::app::part::Part;
@@ -32,9 +33,10 @@ impl PageView<'_> {
     pub(super) fn what_if(&self) -> Html {
         let workspace = self.workspace.clone();
         let handover = Rc::clone(&self.site.handover);
+        let state = StateReader::new(&self.component.state);
         let is_of_step = self.state.shows_sweep();
         let content = Callback::from(move |sweeps: &'static Sweeps| {
-            (sweeps.what_if)(&workspace, Rc::clone(&handover), is_of_step)
+            (sweeps.what_if)(&workspace, state.clone(), Rc::clone(&handover), is_of_step)
         });
         html! { <Part<Sweeps> {content} /> }
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_page::address_of;
+use faultline_page::LessonState;
 use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_sweeps::{Curves, Field, Form, Plan};
@@ -15,6 +15,7 @@ use super::step::WithStepSweep;
 use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::app::handover::Handover;
+use crate::lesson_page::remote::StateReader;
 use crate::workspace::intent::Workspace;
 
 /// Each field with its id and its label. Together they read as a sentence.
@@ -30,11 +31,16 @@ const FIELDS: [(Field, &str, &str); 7] = [
 const VALUES_HELP: &str = "Values are a list, such as 1, 2, 5, or a range with a step, such as 10..50:10. \
      Each seed repeats the runs with other random choices.";
 
-pub fn content(workspace: &Workspace, handover: Rc<Handover>, starts_from_step: bool) -> Html {
+pub fn content(
+    workspace: &Workspace,
+    state: StateReader,
+    handover: Rc<Handover>,
+    starts_from_step: bool,
+) -> Html {
     let form_workspace = workspace.clone();
     let content = Callback::from(move |first: Option<CheckedSweep>| {
         let handover = Rc::clone(&handover);
-        html! { <WhatIf workspace={form_workspace.clone()} {handover} {first} /> }
+        html! { <WhatIf workspace={form_workspace.clone()} state={state.clone()} {handover} {first} /> }
     });
     if starts_from_step {
         let content = content.reform(Some);
@@ -47,6 +53,7 @@ pub fn content(workspace: &Workspace, handover: Rc<Handover>, starts_from_step: 
 #[derive(PartialEq, Properties)]
 struct Props {
     workspace: Workspace,
+    state: StateReader,
     handover: Rc<Handover>,
     first: Option<CheckedSweep>,
 }
@@ -173,8 +180,8 @@ impl WhatIf {
                 if player.read(Session::has_only_scripted_commands) {
                     curves.fit_commands();
                 }
-                if let (Ok(run), Ok(code)) = (player.read(address_of), curves.plan().to_link()) {
-                    let run = crate::content::copy::within(run);
+                let address = ctx.props().state.read(LessonState::address).flatten();
+                if let (Some(run), Ok(code)) = (address, curves.plan().to_link()) {
                     dom::replace_fragment(&format!("{run}&sweep={code}"));
                 }
                 self.sweep = Some(CheckedSweep(Rc::new(curves)));

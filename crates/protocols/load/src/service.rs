@@ -305,19 +305,12 @@ impl Service {
 
     /// Responses per second in the moving window.
     fn throughput(&self, now: Time) -> f64 {
-        per_second(&self.responses, self.settings.window, now)
+        self.responses.per_second(now)
     }
 
     /// The reply to the last manual request, if it got one.
     fn last_reply(&self) -> Option<&Reply> {
         self.by_hand.as_ref()?.reply.as_ref()
-    }
-}
-
-fn per_second(responses: &Shares, window: Span, now: Time) -> f64 {
-    match f64::from(responses.counts(now, 1)[0]) {
-        0.0 => 0.0,
-        count => count / window.as_secs_f64().min(now.as_secs_f64()),
     }
 }
 
@@ -591,9 +584,8 @@ impl System for Service {
         self.load.record(world);
         self.unanswered.record(now, || figures::unanswered(world));
         self.succeeded.record(now, [world.counter("requests_ok")]);
-        self.throughputs.record(now, || {
-            per_second(&self.responses, self.settings.window, now)
-        });
+        self.throughputs
+            .record(now, || self.responses.per_second(now));
         self.roster.observe(&mut self.journal, world);
     }
 

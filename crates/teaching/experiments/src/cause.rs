@@ -1,6 +1,6 @@
 //! Finds the change that the reader made between two runs, and describes it.
 
-use faultline_design::value::value_text;
+use faultline_design::value::{time_text, value_text};
 use faultline_run::TimedCommand;
 use faultline_session::label;
 use faultline_sim::{Span, Time};
@@ -193,7 +193,10 @@ fn event(topic: &dyn Topic, lab: &Lab, command: &TimedCommand) -> Option<String>
 /// A range such as "30-300ms", in words.
 fn latency(range: &str) -> String {
     match range.trim_end_matches("ms").split_once('-') {
-        Some((low, high)) if low == high => format!("{low}\u{a0}ms"),
+        Some((low, high)) if low == high => {
+            let span = format!("{low}ms").parse();
+            span.map_or_else(|_| range.to_owned(), time_text)
+        }
         Some((low, high)) => format!("{low} to {high}\u{a0}ms"),
         None => range.to_owned(),
     }

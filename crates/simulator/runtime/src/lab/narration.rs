@@ -38,6 +38,14 @@ impl<S: System> Scene<S> {
     }
 }
 
+/// A length of time, exactly, with a space before its unit.
+fn spaced(span: Span) -> String {
+    match span.as_millis_f64() {
+        millis @ ..1_000.0 => format!("{millis} ms"),
+        _ => format!("{} s", span.as_secs_f64()),
+    }
+}
+
 /// Adapts a node's title for use within a sentence. A title of several words starts with a common
 /// noun or an article, which is put in lower case. A single word is a name, and keeps its capital.
 fn mid_sentence(mut title: String) -> String {
@@ -145,8 +153,12 @@ impl Lab {
             Fault::Loss { percent } => percentage_sentence("losing", *percent),
             Fault::Duplicate { percent } => percentage_sentence("duplicating", *percent),
             Fault::Reorder { percent, .. } => percentage_sentence("reordering", *percent),
-            Fault::Latency { min, max } if min == max => format!("The latency becomes {min}."),
-            Fault::Latency { min, max } => format!("The latency becomes {min} to {max}."),
+            Fault::Latency { min, max } if min == max => {
+                format!("The latency becomes {}.", spaced(*min))
+            }
+            Fault::Latency { min, max } => {
+                format!("The latency becomes {} to {}.", spaced(*min), spaced(*max))
+            }
             Fault::Link { from, to, change } => {
                 let what = match change.cut {
                     Some(true) => "is cut",

@@ -131,6 +131,17 @@ impl Shares {
         sums
     }
 
+    /// The events a second in the first category, over the time that the window covers at `now`.
+    /// That is up to a slice less than its length, because the newest slice has only begun.
+    pub fn per_second(&self, now: Time) -> f64 {
+        let oldest = (self.slices.number(now) + 1).saturating_sub(SLICES);
+        let covered = now.since(Time::from_nanos(oldest * self.slices.slice.as_nanos()));
+        match self.counts(now, 1)[0] {
+            0 => 0.0,
+            count => f64::from(count) / covered.as_secs_f64(),
+        }
+    }
+
     /// Its approximate size on the heap, in bytes.
     pub fn size_bytes(&self) -> usize {
         let kept = self.slices.kept.iter();
@@ -142,6 +153,16 @@ impl Shares {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_steady_rate_reads_the_same_anywhere_in_a_slice() {
+        let mut shares = Shares::new(Span::from_secs(10));
+        for millis in (10..=25_000).step_by(10) {
+            let now = Time::from_millis(millis);
+            shares.record(now, 0);
+            assert!((shares.per_second(now) - 100.0).abs() < 0.2, "{now}");
+        }
+    }
 
     #[test]
     fn expired_events_are_not_counted() {

@@ -95,10 +95,8 @@ impl Topic for Breaker {
     fn event(&self, command: &[&str]) -> Option<String> {
         Some(match *command {
             // No node has a disk to lose.
-            ["restart", name, _] => {
-                let title = self.node_title(name);
-                title.unwrap_or_else(|| format!("the {name}")) + " restarts"
-            }
+            ["restart", "server", _] => "the server restarts".to_owned(),
+            ["restart", _, _] => "a client restarts".to_owned(),
             ["fail"] => "the server fails".to_owned(),
             ["recover"] => "the server recovers".to_owned(),
             ["errors", percent] => format!("the error rate becomes {percent}%"),

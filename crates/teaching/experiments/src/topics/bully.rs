@@ -134,9 +134,10 @@ impl Topic for Bully {
             }));
         }
         if !is_split && runs.differs("two_leaders_ms") {
-            findings.push(Rank::Detail.says(match now.has("two_leaders_ms") {
-                true => "leaders overlap for {two_leaders_ms}{instead of two_leaders_ms}",
-                false => "leaders never overlap, where they did for {before two_leaders_ms} before",
+            findings.push(Rank::Detail.says(if now.has("two_leaders_ms") {
+                "leaders overlap for {two_leaders_ms}{instead of two_leaders_ms}"
+            } else {
+                "leaders never overlap, where they did for {before two_leaders_ms} before"
             }));
         }
         if runs.differs("param.poll_every") {
@@ -170,14 +171,16 @@ fn harms(runs: &Runs) -> Vec<Finding> {
     let now = runs.now;
     let mut harms = Vec::new();
     if is_split(now) {
-        let contrast = match runs.had("two_leaders_ms") {
-            true => "{instead of two_leaders_ms}",
-            false => "",
+        let contrast = if runs.had("two_leaders_ms") {
+            "{instead of two_leaders_ms}"
+        } else {
+            ""
         };
         // The peak may have come before the reader's command.
-        let leaders = match added_verb(runs).is_some() && !runs.differs("leaders_max") {
-            true => "{leaders_max|2: two|several}",
-            false => "{leaders_max|2: two|up to #}",
+        let leaders = if added_verb(runs).is_some() && !runs.differs("leaders_max") {
+            "{leaders_max|2: two|several}"
+        } else {
+            "{leaders_max|2: two|up to #}"
         };
         let ending = match now.number("leaders_max") {
             2.0 => "{leaders|2:, and still do at the end|}",
@@ -211,14 +214,15 @@ fn harms(runs: &Runs) -> Vec<Finding> {
 /// Who takes over, and what that costs.
 fn succession(runs: &Runs) -> Vec<Finding> {
     let now = runs.now;
-    let total = match now.number("takeover_ms") < now.number("leaderless_ms") && now.has("leaders")
-    {
-        true => ", which makes {leaderless_ms} without a leader",
-        false => "",
+    let total = if now.number("takeover_ms") < now.number("leaderless_ms") && now.has("leaders") {
+        ", which makes {leaderless_ms} without a leader"
+    } else {
+        ""
     };
-    let contrast = match runs.had("leaderless_ms") && now.has("leaders") {
-        true => "{instead of leaderless_ms}",
-        false => "",
+    let contrast = if runs.had("leaderless_ms") && now.has("leaders") {
+        "{instead of leaderless_ms}"
+    } else {
+        ""
     };
     let mut findings = vec![Rank::Effect.says(format!(
         "node {{successor}} {{successor_returned|0: takes over|leads again}} after \
@@ -232,9 +236,10 @@ fn succession(runs: &Runs) -> Vec<Finding> {
     if !is_split(now) && !runs.differs("param.poll_every") {
         findings.push(Rank::Detail.says(format!(
             "that election takes {{takeover_messages|1: # message|# messages}}{}",
-            match runs.had("successor_returned") {
-                true => "",
-                false => "{instead of takeover_messages}",
+            if runs.had("successor_returned") {
+                ""
+            } else {
+                "{instead of takeover_messages}"
             }
         )));
     }

@@ -180,9 +180,10 @@ fn shortfall(runs: &Runs) -> Option<String> {
     let informed = Share {
         part: "informed",
         whole: "nodes_up",
-        noun: match runs.now.number("nodes_up") < runs.now.number("param.nodes") {
-            true => "live node",
-            false => "node",
+        noun: if runs.now.number("nodes_up") < runs.now.number("param.nodes") {
+            "live node"
+        } else {
+            "node"
         },
     };
     let share = informed.words(runs) + &informed.contrast(runs);
@@ -201,13 +202,17 @@ fn shortfall(runs: &Runs) -> Option<String> {
 fn spread(runs: &Runs) -> Vec<Finding> {
     let now = runs.now;
     let is_comparable = was_complete(runs);
-    let contrast = |name: &str| match is_comparable {
-        true => format!("{{instead of {name}}}"),
-        false => String::new(),
+    let contrast = |name: &str| {
+        if is_comparable {
+            format!("{{instead of {name}}}")
+        } else {
+            String::new()
+        }
     };
-    let everyone = match now.number("nodes_up") < now.number("param.nodes") {
-        true => "every live node",
-        false => "everyone",
+    let everyone = if now.number("nodes_up") < now.number("param.nodes") {
+        "every live node"
+    } else {
+        "everyone"
     };
     let earlier = match runs.before.map(|before| before.text("progress")) {
         Some("spreading" | "died-out") => {

@@ -167,11 +167,12 @@ impl Topic for Hashing {
         }
         let is_about_lookups = verb == Some("rate") || runs.differs("param.lookups_per_s");
         if is_about_lookups && now.has("lookups") {
-            let lookups = match now.has("lookups_failed") {
-                true => LOOKUPS.clause(runs, "misses its key", "miss their key"),
-                false => "{lookups|1: the only lookup finds its key|2: both lookups find their key\
+            let lookups = if now.has("lookups_failed") {
+                LOOKUPS.clause(runs, "misses its key", "miss their key")
+            } else {
+                "{lookups|1: the only lookup finds its key|2: both lookups find their key\
                           |all # lookups find their key}"
-                    .to_owned(),
+                    .to_owned()
             };
             findings.extend(is_harmless.then(|| Rank::Effect.says(lookups)));
             return findings;
@@ -249,9 +250,10 @@ fn harms(runs: &Runs, is_about_move: bool) -> Vec<Finding> {
         harms.push(unreachable.clause(runs, "is left unreachable", "are left unreachable"));
     }
     if now.has("client_stopped") {
-        harms.push(match runs.had("client_stopped") {
-            true => "the client is out of action by the end, as before".to_owned(),
-            false => "no key can be looked up any more".to_owned(),
+        harms.push(if runs.had("client_stopped") {
+            "the client is out of action by the end, as before".to_owned()
+        } else {
+            "no key can be looked up any more".to_owned()
         });
     }
     let awaited = "{copies_awaited} {replication|1: {copies_awaited|1: key|keys}\
@@ -262,9 +264,10 @@ fn harms(runs: &Runs, is_about_move: bool) -> Vec<Finding> {
             moves(runs, "must ")
         )),
         (true, _) => {
-            let contrast = match runs.had("copies_awaited") {
-                true => "{instead of copies_awaited}",
-                false => "",
+            let contrast = if runs.had("copies_awaited") {
+                "{instead of copies_awaited}"
+            } else {
+                ""
             };
             harms.push(format!(
                 "the run ends with {awaited} still to be moved{contrast}"
@@ -380,9 +383,10 @@ fn costs(runs: &Runs) -> Vec<Finding> {
     let is_overloaded = runs.now.number("load_max_over_mean") >= OVERLOAD_FACTOR;
     if (costs.is_empty() || is_overloaded) && !runs.now.has("keys_misplaced") {
         // The earlier run's load is no guide if its keys were not in place.
-        let contrast = match runs.had("keys_misplaced") {
-            true => "",
-            false => "{instead of load_max_over_mean:2}",
+        let contrast = if runs.had("keys_misplaced") {
+            ""
+        } else {
+            "{instead of load_max_over_mean:2}"
         };
         costs.push(Rank::Detail.says(format!("{FULLEST}{contrast}")));
     }
@@ -391,9 +395,10 @@ fn costs(runs: &Runs) -> Vec<Finding> {
 
 fn balance(runs: &Runs) -> Vec<Finding> {
     let now = runs.now;
-    let contrast = match runs.had("keys_misplaced") {
-        true => "",
-        false => "{instead of keys_max}",
+    let contrast = if runs.had("keys_misplaced") {
+        ""
+    } else {
+        "{instead of keys_max}"
     };
     let load = match now.number("members") {
         1.0 => "the only node holds every key".to_owned(),

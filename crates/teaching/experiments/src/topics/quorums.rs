@@ -110,9 +110,10 @@ impl Topic for Quorums {
         let mut findings: Vec<_> = harms.map(|harm| Rank::Harm.says(harm)).collect();
         let is_available = findings.is_empty();
         if now.has("reads_stale") {
-            let none = match runs.before.is_some() && !runs.had("reads_stale") && is_available {
-                true => " instead of none",
-                false => "",
+            let none = if runs.before.is_some() && !runs.had("reads_stale") && is_available {
+                " instead of none"
+            } else {
+                ""
             };
             let is_few = now.number("reads_stale") == now.number("reads");
             let stale = reads("reads_stale").clause(runs, "is stale", "are stale");
@@ -126,9 +127,10 @@ impl Topic for Quorums {
                  {instead of down_percent:0}",
             ));
         }
-        let details = match has_failures(now) {
-            true => vec![why_failing(runs)],
-            false => vec![why_stale(runs).map(str::to_owned), repairs(runs)],
+        let details = if has_failures(now) {
+            vec![why_failing(runs)]
+        } else {
+            vec![why_stale(runs).map(str::to_owned), repairs(runs)]
         };
         // One more request shifts the later ones' random delays, which is no effect of its own.
         let is_one_request = matches!(added_verb(runs), Some("read" | "write"));
@@ -275,9 +277,10 @@ fn success(runs: &Runs) -> &'static str {
 fn why_failing(runs: &Runs) -> Option<String> {
     let now = runs.now;
     let is_written_back = now.text("param.write_back") == "on";
-    let to_read = match is_written_back && now.number("param.w") > now.number("param.r") {
-        true => "param.w",
-        false => "param.r",
+    let to_read = if is_written_back && now.number("param.w") > now.number("param.r") {
+        "param.w"
+    } else {
+        "param.r"
     };
     let quorums = [
         ("reads_failed", "read", to_read),

@@ -73,11 +73,16 @@ impl LessonState {
         }
     }
 
+    /// The fragment that holds the run and its comparison; none if they are too large for a link.
+    pub fn address(&self) -> Option<String> {
+        let comparison = self.saved_comparison();
+        address_in(self.session(), self.content.copy(), comparison.as_ref()).ok()
+    }
+
     pub(super) fn write_address(&mut self) {
         self.is_address_due = false;
-        let comparison = self.saved_comparison();
         // A run too large for a link keeps the address it had; Share says why.
-        let address = address_in(self.session(), self.content.copy(), comparison.as_ref()).ok();
+        let address = self.address();
         // Keep the current test case in the address, so that it survives a reload.
         let case = self.test_case().and_then(|case| case.link_code());
         let address = match (self.exercise.graded(self.session()), case) {

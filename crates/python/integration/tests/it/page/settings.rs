@@ -77,3 +77,11 @@ fn an_exercise_says_that_it_has_ended_a_comparison() {
     assert!(tab.press("z").rest().session().is_compared());
     assert_eq!(tab.state.comparison_notice(), None);
 }
+
+#[test]
+fn a_links_earlier_run_is_recorded_if_it_has_a_program() {
+    let mut tab = Tab::paused("#/two-generals");
+    let reloaded = tab.send(Intent::Seed(7)).reload();
+    assert_says(tab.sentence(), "other random choices");
+    assert_eq!(reloaded.sentence(), tab.sentence());
+}

@@ -333,14 +333,12 @@ fn add_latencies(trace: &Trace, client: &Client, facts: &mut Facts) -> bool {
     let responses = recent(trace, client)
         .filter(|(.., is_answered)| *is_answered)
         .count();
-    let window = trace
-        .values
-        .span("window")
-        .as_secs_f64()
-        .min(trace.end.as_secs_f64());
+    let tenth = trace.values.span("window").as_nanos() / 10;
+    let start = (trace.end.as_nanos() / tenth).saturating_sub(9) * tenth;
+    let covered = trace.end.since(Time::from_nanos(start)).as_secs_f64();
     facts.add(
         "throughput_per_s",
-        responses as f64 / window.max(f64::EPSILON),
+        responses as f64 / covered.max(f64::EPSILON),
     );
     recent(trace, client).next().is_some()
 }

@@ -33,7 +33,10 @@ impl PageView<'_> {
     pub(super) fn what_if(&self) -> Html {
         let workspace = self.workspace.clone();
         let handover = Rc::clone(&self.site.handover);
-        let state = StateReader::new(&self.component.state);
+        let Ok(lesson) = &self.component.lesson else {
+            return Html::default();
+        };
+        let state = StateReader::new(&lesson.state);
         let is_of_step = self.state.shows_sweep();
         let content = Callback::from(move |sweeps: &'static Sweeps| {
             (sweeps.what_if)(&workspace, state.clone(), Rc::clone(&handover), is_of_step)

@@ -32,6 +32,7 @@ mod slips;
 #[path = "../../../../teaching/experiments/tests/claims"]
 mod claims {
     pub mod check;
+    pub mod draw;
     pub mod oracles;
     pub mod trace;
 }

@@ -5,6 +5,8 @@ use faultline_course::{Course, Run, Session, playground};
 use faultline_sim::{Span, Time};
 use faultline_systems::{Standing, SystemInfo, registry};
 
+use crate::claims::draw::assert_true_claims;
+use crate::engine::try_record;
 use crate::lessons::{course, settle};
 use crate::settings;
 
@@ -159,6 +161,19 @@ fn the_playgrounds_with_a_program_are_legible_at_every_main_setting() {
     let systems = registry().iter();
     for system in systems.filter(|system| settings::needs_program(system)) {
         settings::assert_legible(system, settle);
+    }
+}
+
+#[test]
+fn the_playgrounds_with_a_program_claim_only_what_their_runs_measure() {
+    let record = |session: &mut Session| {
+        if let Some(Ok(recorded)) = session.wanted_recording().as_ref().map(try_record) {
+            session.play(recorded).unwrap();
+        }
+    };
+    let systems = course().systems().into_iter();
+    for system in systems.filter(|system| settings::needs_program(system)) {
+        assert_true_claims(system, faultline_testing::seeds(1, 6), record);
     }
 }
 

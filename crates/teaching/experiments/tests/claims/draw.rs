@@ -15,9 +15,13 @@ use crate::check::Checked;
 const EVENTS_MAX: u64 = 60_000;
 
 /// Fails if the trace contradicts any result. `record` runs the playground's program.
-pub fn assert_true_claims(system: &'static SystemInfo, record: fn(&mut Session)) {
+pub fn assert_true_claims(
+    system: &'static SystemInfo,
+    seeds: impl Iterator<Item = u64>,
+    record: fn(&mut Session),
+) {
     let mut faults = Vec::new();
-    for seed in faultline_testing::seeds(40, 400) {
+    for seed in seeds {
         // Each system gets other draws from the same seed.
         let salt: u64 = system.name.bytes().map(u64::from).sum();
         let mut rng = Pcg64::seed_from_u64(seed << 16 | salt);
@@ -85,7 +89,8 @@ fn changed(run: &Run, rng: &mut Pcg64, record: fn(&mut Session)) -> Option<(Stri
         return None;
     }
     record(&mut session);
-    let is_quick = session.seek(session.end(), EVENTS_MAX).reached;
+    // A program may refuse the new setting, and then has no recording.
+    let is_quick = !session.needs_recording() && session.seek(session.end(), EVENTS_MAX).reached;
     is_quick.then_some((words, after))
 }
 

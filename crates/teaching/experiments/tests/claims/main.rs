@@ -7,6 +7,9 @@
 //! ```sh
 //! cargo test -p faultline-experiments --test claims -- --nocapture gossip
 //! ```
+//!
+//! Playgrounds that need a program are tested in `faultline-integration`, and the steps' sliders in
+//! `faultline-page`.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -23,7 +26,8 @@ macro_rules! test_each {
         $(
             #[test]
             fn $system() {
-                draw::assert_true_claims(&faultline_systems::$system::INFO, |_| {});
+                let seeds = faultline_testing::seeds(40, 400);
+                draw::assert_true_claims(&faultline_systems::$system::INFO, seeds, |_| {});
             }
         )*
     };

@@ -111,7 +111,7 @@ fn raft(trace: &Trace, facts: &mut Facts) {
     let mut last = Time::ZERO;
     for entry in &trace.entries {
         if leaders.is_empty() {
-            leaderless = leaderless + entry.at.since(last);
+            leaderless += entry.at.since(last);
         }
         last = entry.at;
         let term = entry.label.strip_prefix("leads in term ");
@@ -138,7 +138,7 @@ fn raft(trace: &Trace, facts: &mut Facts) {
         }
     }
     if leaders.is_empty() {
-        leaderless = leaderless + trace.end.since(last);
+        leaderless += trace.end.since(last);
     }
     let timeout = trace.values.span("election_timeout");
     let patience = timeout.max(trace.values.span("heartbeat_every")) * 2;

@@ -173,6 +173,9 @@ fn event(topic: &dyn Topic, lab: &Lab, command: &TimedCommand) -> Option<String>
     let clause = match topic.event(&words) {
         Some(clause) => clause,
         None if words == ["add"] => format!("another {} joins", topic.node_noun()),
+        None if words == ["crash", "leader"] => "the leader crashes".to_owned(),
+        None if words == ["pause", "leader"] => "the leader pauses".to_owned(),
+        None if words == ["partition", "leader"] => "a partition cuts off the leader".to_owned(),
         None => {
             let sentence = lab.describe_fault(&command.text)?;
             let (first, rest) = sentence.trim_end_matches('.').split_once(' ')?;

@@ -51,6 +51,10 @@ fn cycle_s(settings: &Settings, beats: f64, loss: f64) -> f64 {
     }
     let until_lost = (1.0 / chance - 1.0) / pass;
     if settings.unknown_heartbeat == HttpStatus::Ok {
+        // An entry that expires before its first heartbeat still lasts for its TTL.
+        if beats == 0.0 {
+            return settings.ttl.as_secs_f64();
+        }
         return settings.heartbeat_every.as_secs_f64() * until_lost;
     }
     let until_notified = 1.0 / (pass * pass);

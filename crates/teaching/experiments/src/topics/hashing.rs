@@ -145,6 +145,10 @@ impl Topic for Hashing {
         }
     }
 
+    fn is_outcome(&self, figure: &str) -> bool {
+        !["ring_percent", "modulo_percent"].contains(&figure)
+    }
+
     fn findings(&self, runs: &Runs) -> Vec<Finding> {
         let now = runs.now;
         let has_move = now.get("reassigned_percent").is_some();
@@ -335,9 +339,6 @@ fn alternative(runs: &Runs) -> Option<Finding> {
     };
     let template = if added_verb(runs).is_some() && runs.now.text("change_order") != "same" {
         return None;
-    } else if runs.differs("param.virtual_nodes") && is_new("ring_percent", "ring") {
-        "only a hash ring has virtual nodes, and one would move {ring_percent}\
-         {instead of ring_percent}"
     } else if is_new("modulo_percent", "modulo") {
         "modulo hashing would move {modulo_percent}"
     } else if is_new("ring_percent", "ring") {

@@ -11,9 +11,6 @@ pub(super) struct Raft;
 impl Topic for Raft {
     fn event(&self, command: &[&str]) -> Option<String> {
         Some(match *command {
-            ["crash", "leader"] => "the leader crashes".to_owned(),
-            ["pause", "leader"] => "the leader pauses".to_owned(),
-            ["partition", "leader"] => "a partition cuts off the leader".to_owned(),
             ["write" | "say", ..] => "a client writes".to_owned(),
             ["read", ..] => "a client reads".to_owned(),
             ["timeout", node] => format!("node {node} starts an election"),

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use faultline_course::Panes;
-use faultline_experiments::questions;
+use faultline_experiments::{Side, questions};
 use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
@@ -195,7 +195,7 @@ fn each_key_playground_answers_four_or_five_questions_at_one_press() {
 }
 
 #[test]
-fn every_other_playground_has_a_sentence_from_its_headline() {
+fn every_other_playground_compares_its_figures_too() {
     for system in faultline_systems::registry() {
         let opening = faultline_course::playground::opening(system);
         if KEY_SYSTEMS.contains(&system.name) || system.takes_design() || !opening.code.is_empty() {
@@ -204,7 +204,13 @@ fn every_other_playground_has_a_sentence_from_its_headline() {
         let mut tab = Tab::paused(&format!("#/{}", system.name));
         println!("{}", tab.sentence());
         let sentence = tab.send(Intent::Seed(7)).rest().sentence();
-        assert_says(sentence, "With other random choices, the ");
+        assert_says(sentence, "With other random choices, ");
+        let claims = &tab.state.playback().summary().unwrap().sentence.claims;
+        assert!(
+            claims.iter().any(|claim| claim.side == Side::Before),
+            "{}",
+            system.name
+        );
     }
 }
 

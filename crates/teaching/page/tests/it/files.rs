@@ -91,11 +91,10 @@ fn a_csv_has_the_headline_and_every_figure_of_the_sentence() {
             };
             let is_claimed = |row: &&Row| row["pane"] == id && *row["metric"] == *claim.figure.name;
             let row = rows.iter().find(is_claimed).unwrap();
-            assert_eq!(
-                row["value"].parse().ok(),
-                claim.figure.number(),
-                "{claim:?}"
-            );
+            match claim.figure.number() {
+                Some(number) => assert_eq!(row["value"].parse(), Ok(number), "{claim:?}"),
+                None => assert_eq!(row["value"], claim.figure.to_string(), "{claim:?}"),
+            }
         }
 
         let series = table(&tab, SERIES);

@@ -135,7 +135,11 @@ fn the_sentence_is_true_at_the_ends_of_the_settings() {
         ),
         (none, set(&[("transfer_gap", "2ms")]), "The move takes 0."),
         (none, set(&[("transfer_gap", "100ms")]), "still to arrive"),
-        (MODULO, ONE_POINT, "as before. Only a hash ring has virtual"),
+        (
+            MODULO,
+            ONE_POINT,
+            "no difference here, because only a hash ring has virtual",
+        ),
         (
             NODE_LEAVES,
             set(&[("nodes", "1")]),

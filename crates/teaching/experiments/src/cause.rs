@@ -4,7 +4,7 @@ use faultline_design::value::{time_text, value_text};
 use faultline_run::TimedCommand;
 use faultline_session::label;
 use faultline_sim::{Span, Time};
-use faultline_systems::text::{PEOPLE, grouped, listed};
+use faultline_systems::text::{PEOPLE, counted, grouped, listed};
 use faultline_systems::{Lab, ParamSpec, Value};
 
 use crate::Outcome;
@@ -13,6 +13,15 @@ use crate::words::{moment, quoted};
 
 /// A sentence names at most this many settings.
 const NAMED_SETTINGS_MAX: usize = 2;
+/// The labels of settings that read well after their value, as in "5 nodes".
+const COUNTED_NOUNS: [&str; 6] = [
+    "nodes",
+    "clients",
+    "replicas",
+    "shards",
+    "accounts",
+    "coordinators",
+];
 
 /// The change that leads from one run to another.
 #[derive(Debug, PartialEq)]
@@ -42,6 +51,12 @@ impl Cause {
                     settings.push((spec, [previous, value]));
                 }
             }
+        }
+        // A preset stands for the settings that it implies.
+        if let Some(preset) = settings.iter().find(|(spec, _)| !spec.presets.is_empty()) {
+            let implied = preset.0.presets.iter().flat_map(|preset| preset.sets);
+            let implied: Vec<&str> = implied.map(|(name, _)| *name).collect();
+            settings.retain(|(spec, _)| !implied.contains(&spec.name));
         }
         let only_in = |these: &[TimedCommand], others: &[TimedCommand]| -> Vec<TimedCommand> {
             let is_new = |command: &&TimedCommand| !others.contains(command);
@@ -149,8 +164,8 @@ pub(crate) fn setting_phrase(topic: &dyn Topic, spec: &ParamSpec, value: Value) 
         (Value::Span(_), "timeout" | "latency" | "interval" | "backoff" | "time" | "delay") => {
             format!("{article} {noun} of {text}")
         }
-        (Value::Int(2..), "nodes" | "clients" | "replicas" | "shards" | "accounts") => {
-            format!("{text} {noun}")
+        (Value::Int(count @ 1..), last) if COUNTED_NOUNS.contains(&last) => {
+            counted(count.unsigned_abs(), noun.trim_end_matches('s'), &noun)
         }
         _ => format!("{} set to {text}", quoted(label)),
     }

@@ -7,7 +7,7 @@ use faultline_systems::PropertyState;
 use faultline_systems::text::{capitalised, listed};
 
 use crate::measured::Measured;
-use crate::template::{Claim, Template};
+use crate::template::{Claim, Side, Template};
 use crate::topics::{Finding, Rank};
 use crate::words::{moment, quoted};
 
@@ -90,6 +90,22 @@ struct Clause {
     claims: Vec<Claim>,
 }
 
+impl Clause {
+    /// Whether it compares figures, and finds each one unchanged.
+    fn is_as_before(&self) -> bool {
+        let mut earlier = self
+            .claims
+            .iter()
+            .filter(|claim| claim.side == Side::Before)
+            .peekable();
+        let is_repeated = |old: &Claim| {
+            let mut later = self.claims.iter().filter(|claim| claim.side == Side::After);
+            later.any(|new| (&new.figure.name, &new.words) == (&old.figure.name, &old.words))
+        };
+        earlier.peek().is_some() && earlier.all(|old| !old.words.is_empty() && is_repeated(old))
+    }
+}
+
 impl Measured<'_> {
     /// Describes some of the panes, with the worst news first.
     pub(crate) fn sentence(&self, panes: &[usize]) -> Sentence {
@@ -106,7 +122,7 @@ impl Measured<'_> {
             _ => panes.iter().flat_map(|pane| self.titled(*pane)).collect(),
         };
         clauses.sort_by_key(|clause| clause.rank);
-        if self.is_idle() {
+        if self.is_idle() || panes.len() == 1 && clauses.iter().all(Clause::is_as_before) {
             // Only the bad news bears repeating.
             let harms = clauses.iter().filter(|clause| clause.rank == Rank::Harm);
             clauses.truncate(harms.count().max(1));

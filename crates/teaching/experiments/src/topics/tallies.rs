@@ -120,7 +120,7 @@ pub(super) const STAMPEDE: Tallies = Tallies {
         ["total_ms", "the longest wait is {total_ms}"],
     ],
     events: &[
-        ["ask", "every client asks at once"],
+        ["ask", "all the clients ask together"],
         ["expire", "the cached value expires"],
         ["flush", "the cache is flushed"],
     ],
@@ -177,7 +177,10 @@ impl Topic for Tallies {
         if let Some([made, _]) = self.requests
             && runs.now.number("unanswered") > runs.now.number(made) * IN_FLIGHT_SHARE_MAX
         {
-            let words = ["request is left unanswered", "requests are left unanswered"];
+            let words = [
+                "request is still waiting at the end",
+                "requests are still waiting at the end",
+            ];
             findings.extend(harm(runs, "unanswered", words));
         }
         for [name, one, many] in self.harms {
@@ -201,7 +204,7 @@ fn harm(runs: &Runs, name: &str, [one, many]: [&str; 2]) -> Option<Finding> {
         let template = format!("{{{name}|1: # {one}|# {many}}}{{instead of {name}}}");
         Some(Rank::Harm.says(template))
     } else {
-        let template = format!("no {one}, against {{before {name}}} before");
+        let template = format!("no {one}, compared with {{before {name}}} before");
         runs.had(name).then(|| Rank::Effect.says(template))
     }
 }

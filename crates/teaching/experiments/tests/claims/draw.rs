@@ -126,7 +126,7 @@ fn fault(session: &Session, rng: &mut Pcg64) -> Option<String> {
         0..=2 => format!("crash {node}"),
         3 => format!("pause {node}"),
         4 => format!("partition {node}"),
-        5 => format!("cut {node}>{other}"),
+        5 if node != other => format!("cut {node}>{other}"),
         6 => format!("slow {node} {}", [2, 10].choose(rng)?),
         7 => format!("loss {}", [10, 30, 100].choose(rng)?),
         8 => format!("latency {0}-{0}ms", [1, 700, 10_000].choose(rng)?),

@@ -83,7 +83,7 @@ test("a slow or missing outline loses no later figures, and no earlier ones", as
 test("totals are sent without desks or runs, and again until they are kept", () => {
   const request = { ticket: 1, desk: "14", run: null, minutes: 0, place: null, isAbsent: false };
   /** @type {LabView | null} */
-  let lab = { ...totals(1, 2), sharing: 9, requests: [request] };
+  let lab = { ...totals(1, 2), sharing: 9, absent: 0, requests: [request] };
   /** @type {Totals[]} */
   const sent = [];
   const feed = new FigureFeed(() => lab, (figures) => sent.push(figures));
@@ -96,6 +96,8 @@ test("totals are sent without desks or runs, and again until they are kept", () 
   feed.flush();
   feed.confirm(true);
   assert.equal(feed.problem, null);
+  lab = { ...totals(1, 2), rows: [], sharing: 0, absent: 9, requests: [] };
+  feed.flush();
   lab = null;
   feed.flush();
   assert.deepEqual(sent, [totals(1, 2), totals(1, 2)]);

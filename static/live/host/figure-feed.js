@@ -26,7 +26,8 @@ export class FigureFeed {
   /** Sends the totals if they have changed, or were not kept. */
   flush() {
     const lab = this.#view();
-    if (!lab) return;
+    // Once the class has left, the figures to keep are those from while it was there.
+    if (!lab || (lab.sharing === 0 && lab.absent > 0)) return;
     const totals = { number: lab.number, assignment: lab.assignment, rows: lab.rows };
     const text = JSON.stringify(totals);
     if (text !== this.#sent) this.#send(totals);

@@ -88,7 +88,7 @@ export type Assignment = { lesson: string; title: string };
 /** A lab without its desk numbers and runs. */
 export type Totals = { number: number; assignment: Assignment; rows: Row[] };
 
-export type LabView = Totals & { sharing: number; requests: Waiting[] };
+export type LabView = Totals & { sharing: number; absent: number; requests: Waiting[] };
 
 /** A lab's totals, and the code of its room. */
 export type Figures = { code: string; lab: Totals };

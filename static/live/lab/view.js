@@ -26,7 +26,6 @@ const part = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.
 /** Only the path is taken from the address, so that no link can have another site framed here. */
 const site = new URL(location.origin);
 site.pathname = new URL(new URLSearchParams(location.search).get("site") ?? "../..", location.href).pathname;
-const archive = new Archive(localStorage, site.pathname);
 
 /** The titles of the course's lessons, by slug. @type {Map<string, string>} */
 const titles = new Map();
@@ -123,7 +122,12 @@ function drawLab(lab) {
 }
 
 function drawKeptLabs() {
-  const list = keptList(archive, drawKeptLabs);
+  let list = null;
+  try {
+    list = keptList(new Archive(localStorage, site.pathname), drawKeptLabs);
+  } catch {
+    // A browser that blocks storage has kept nothing.
+  }
   redraw(part("requests"), list && make("h2", {}, "Figures from earlier labs"), list);
 }
 

@@ -3,6 +3,7 @@
 
 use faultline_run::{Panes, Run};
 use faultline_session::{Session, fitted_to_cluster, playground};
+use faultline_sim::Time;
 use faultline_systems::{Lab, ParamKind, ParamSpec, Value};
 
 use crate::cause::setting_phrase;
@@ -20,6 +21,8 @@ pub struct Advice {
     /// Each has words such as "2 servers", and that change made to both runs. The last comes first.
     candidates: Vec<(String, [Run; 2])>,
     trial: Option<(String, [Outcome; 2])>,
+    /// The end of the sentence's period, which is the only one that matters.
+    end: Time,
     events: u64,
 }
 
@@ -37,7 +40,7 @@ impl Advice {
         // A run with a program would have to be recorded again.
         let is_cheap = after.run().code.is_empty() && lab.events() <= RUN_EVENTS_MAX;
         let is_step = measured.comparison.step.is_some();
-        if is_step || !is_cheap || !measured.is_idle() || measured.why_idle().is_some() {
+        if is_step || !is_cheap || !measured.is_idle() || measured.why_idle(&[0]).is_some() {
             return Self::default();
         }
         let candidate = |(spec, value): (&ParamSpec, Value)| {
@@ -54,6 +57,7 @@ impl Advice {
                 .filter(|(spec, _)| spec.name != idle.name)
                 .map(candidate)
                 .collect(),
+            end: after.end(),
             ..Self::default()
         }
     }
@@ -68,7 +72,11 @@ impl Advice {
     pub fn advance(&mut self, session: &Session, max_events: u64) -> Option<String> {
         let Some((_, outcomes)) = &mut self.trial else {
             let (words, runs) = self.candidates.pop()?;
-            let [before, after] = runs.map(|run| Outcome::of_run(session, &run).ok());
+            let [before, after] = runs.map(|run| {
+                let mut outcome = Outcome::of_run(session, &run).ok()?;
+                outcome.set_end(self.end);
+                Some(outcome)
+            });
             self.trial = Some((words, [before?, after?]));
             return None;
         };

@@ -28,7 +28,7 @@ const COUNTED_NOUNS: [&str; 6] = [
 pub(crate) enum Cause {
     /// Parameters, each with its value before and after.
     Settings(Vec<(&'static ParamSpec, [Value; 2])>),
-    /// A command, and the one at the same time that it has replaced.
+    /// A command, and the one that it has replaced.
     Added(TimedCommand, Option<TimedCommand>),
     Removed(TimedCommand),
     Seed,
@@ -84,7 +84,8 @@ impl Cause {
     /// When the change first acts: the time of its command, or else the start.
     pub fn time(&self) -> Time {
         match self {
-            Self::Added(command, _) | Self::Removed(command) => Time::from_nanos(command.at),
+            Self::Added(command, Some(replaced)) => Time::from_nanos(command.at.min(replaced.at)),
+            Self::Added(command, None) | Self::Removed(command) => Time::from_nanos(command.at),
             _ => Time::ZERO,
         }
     }

@@ -31,7 +31,7 @@ mod words;
 pub use advice::Advice;
 pub use figures::{Figure, Figures};
 pub use measured::Comparison;
-pub use outcome::Outcome;
+pub use outcome::{Outcome, has_same_panes, is_same_run};
 pub use question::{FindQuestion, Question, find_question, questions};
 pub use sentence::{Sentence, Violation};
 pub use step::{SaysError, StepWording, check_says, checked_sentence};

@@ -6,7 +6,7 @@ use faultline_systems::Lab;
 use crate::cause::Cause;
 use crate::template::{Claim, Reference, Side, Template, TemplateError};
 use crate::topics::{self, Runs, Topic};
-use crate::{Figure, Figures, Outcome, Question, StepWording};
+use crate::{Figure, Figures, Outcome, Question, StepWording, has_same_panes};
 
 /// An experiment: a run, an earlier run, and the period that ends where both do.
 #[derive(Clone, Copy)]
@@ -38,7 +38,9 @@ pub(crate) struct Measured<'a> {
 impl<'a> Measured<'a> {
     pub fn of(comparison: Comparison<'a>) -> Self {
         let after = comparison.after;
-        let before = comparison.before.filter(|run| has_same_panes(run, after));
+        let before = comparison
+            .before
+            .filter(|run| has_same_panes(run.run(), after.run()));
         let cause = before.and_then(|before| Cause::between(before, after));
         // A step's sentence can quote the lesson's run even as the slider passes through it.
         let before = before.filter(|_| cause.is_some() || comparison.step.is_some());
@@ -104,10 +106,29 @@ impl<'a> Measured<'a> {
         self.cause.is_some() && pairs.all(is_same)
     }
 
-    /// The topic's reason why the one setting that was changed has made no difference.
-    pub fn why_idle(&self) -> Option<&'static str> {
+    /// The topic's reason why the one setting that was changed has made no difference to some
+    /// panes. It must hold in each of them, and some reason must have held before the change too.
+    pub fn why_idle(&self, panes: &[usize]) -> Option<&'static str> {
         let spec = self.cause.as_ref()?.only_setting()?;
-        self.topic.why_idle(spec.name, &self.after[0])
+        let reason_in = |figures| self.topic.why_idle(spec.name, figures);
+        let reason = reason_in(&self.after[panes[0]])?;
+        let holds = |&pane: &usize| {
+            reason_in(&self.after[pane]) == Some(reason) && reason_in(&self.before[pane]).is_some()
+        };
+        panes.iter().all(holds).then_some(reason)
+    }
+
+    /// The setting before the change, such as "with a fanout of 1", if the panes shared it.
+    pub fn circumstance(&self, panes: &[usize]) -> String {
+        let Some((cause, before)) = self.cause.as_ref().zip(self.comparison.before) else {
+            return String::new();
+        };
+        let earlier = |pane: usize| before.labs()[pane].values().get(cause.only_setting()?.name);
+        if panes.iter().all(|pane| earlier(*pane) == earlier(panes[0])) {
+            cause.circumstance(self.topic)
+        } else {
+            String::new()
+        }
     }
 
     /// The panes whose settings or commands differ from those before, or else all of them.
@@ -129,11 +150,4 @@ impl<'a> Measured<'a> {
         let affected: Vec<usize> = all.iter().copied().filter(differs).collect();
         if affected.is_empty() { all } else { affected }
     }
-}
-
-/// Whether both outcomes have the same panes. A fork replaces a lesson's panes with two new ones,
-/// which have no earlier run to be compared with.
-fn has_same_panes(before: &Outcome, after: &Outcome) -> bool {
-    let [old, new] = [before, after].map(|outcome| outcome.run().panes.iter().map(|pane| &pane.id));
-    before.labs().len() == after.labs().len() && old.eq(new)
 }

@@ -49,9 +49,7 @@ impl Outcome {
 
     /// Whether this is the outcome of a run, wherever its cursor is.
     pub fn is_of(&self, run: &Run) -> bool {
-        let this_run = &self.run;
-        (this_run.seed, &this_run.params, &this_run.panes) == (run.seed, &run.params, &run.panes)
-            && (&this_run.commands, &this_run.code) == (&run.commands, &run.code)
+        is_same_run(&self.run, run)
     }
 
     /// The panes, which are at the end once the outcome is [complete](Self::is_complete).
@@ -93,4 +91,17 @@ impl Outcome {
         let total: f64 = self.labs.iter().map(|lab| share(lab).min(1.0)).sum();
         total / self.labs.len() as f64
     }
+}
+
+/// Whether two runs in normal form are the same, wherever their cursors are.
+pub fn is_same_run(first: &Run, second: &Run) -> bool {
+    (first.seed, &first.params, &first.panes) == (second.seed, &second.params, &second.panes)
+        && (&first.commands, &first.code) == (&second.commands, &second.code)
+}
+
+/// Whether two runs have the same panes. A fork replaces a lesson's panes with two new ones, which
+/// have no earlier run to be compared with.
+pub fn has_same_panes(first: &Run, second: &Run) -> bool {
+    let [first, second] = [first, second].map(|run| run.panes.iter().map(|pane| &pane.id));
+    first.eq(second)
 }

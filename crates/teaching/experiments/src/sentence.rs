@@ -140,7 +140,7 @@ impl Measured<'_> {
         }
         if self.is_idle() {
             text += ". This makes no difference here";
-            if let Some(reason) = self.why_idle() {
+            if let Some(reason) = self.why_idle(panes) {
                 let reason = self.clause(panes[0], &Rank::Detail.says(reason));
                 text = format!("{text}, because {}", reason.text);
                 claims.extend(reason.claims);

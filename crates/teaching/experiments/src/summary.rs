@@ -45,7 +45,7 @@ pub fn summarise(comparison: Comparison) -> (Summary, Advice) {
     let Comparison { after, before, .. } = measured.comparison;
     let affected = measured.affected_panes();
     let cause = measured.cause.as_ref();
-    let circumstance = cause.map_or_else(String::new, |cause| cause.circumstance(measured.topic));
+    let circumstance = measured.circumstance(&affected);
     let summarise_pane = |pane: usize| {
         let final_view = after.labs()[pane].view();
         let mut readings = [final_view.mechanism.readings(), Vec::new()];

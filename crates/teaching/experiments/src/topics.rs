@@ -4,7 +4,7 @@ mod balancing;
 mod breaker;
 mod bully;
 mod gossip;
-mod hashing;
+pub(crate) mod hashing;
 mod headline;
 mod quorums;
 mod raft;

@@ -37,6 +37,7 @@ const HALF_PICTURE_SIZE: Size = Size {
 /// The most nodes that get a button in the speaker view.
 const NODES_MAX: usize = 9;
 const ASK_THE_ROOM: (&str, Press) = ("Ask the room (A)", Press::Vote);
+const COMPUTING_NOTE: &str = "Computing the result\u{2026}";
 const OFF_SCRIPT_NOTE: &str =
     "You have changed the run, so this step's text is hidden from the audience.";
 
@@ -274,8 +275,11 @@ impl LessonState {
         if let Some(report) = self.report_on_run()
             && let Some(sentence) = report.sentence
         {
-            let mut words = escaped(&sentence.to_string());
-            if let Some(scope) = report.scope {
+            // The last sentence would pass for the answer to the new title.
+            let is_current = report.progress.is_none();
+            let sentence = is_current.then(|| sentence.to_string());
+            let mut words = escaped(sentence.as_deref().unwrap_or(COMPUTING_NOTE));
+            if let Some(scope) = report.scope.filter(|_| is_current) {
                 words += &html::element("small", &format!(" {scope}"));
             }
             let step_text = std::mem::replace(&mut now.say, html::element("p", &words));

@@ -8,6 +8,7 @@ use super::catalogue::{BURST_REQUESTS, is_down, numbered_nodes};
 use super::{Demo, Move};
 use crate::Figures;
 use crate::template::{Reference, Side, Template};
+use crate::topics::hashing::flow;
 
 /// The type of [`answer`], which a page loads on demand.
 pub type Answerer = fn(&Demo, &Move, &Lab, &Lab) -> Option<String>;
@@ -108,11 +109,7 @@ impl Change<'_> {
 
     fn moved_keys(&self) -> Option<String> {
         let is_settled = self.elapsed >= Span::from_secs(1) && !self.now.has("keys_misplaced");
-        let flow = match (self.now.get("only_receiver"), self.now.get("only_sender")) {
-            (Some(_), _) => ", all to node {only_receiver}",
-            (_, Some(_)) => ", all from node {only_sender}",
-            _ => "",
-        };
+        let flow = flow(&self.now);
         is_settled.then(|| format!("{{reassigned_percent}} of the keys move{flow}"))
     }
 

@@ -313,7 +313,8 @@ fn moves(runs: &Runs, modal: &str) -> String {
     }
 }
 
-fn flow(now: &Figures) -> &'static str {
+/// The words for the one node that gains or gives up all the moved keys, if there is one.
+pub(crate) fn flow(now: &Figures) -> &'static str {
     match (now.get("only_receiver"), now.get("only_sender")) {
         (Some(_), _) => ", all to node {only_receiver}",
         (_, Some(_)) => ", all from node {only_sender}",

@@ -1,7 +1,7 @@
 //! Carries a comparison into a link and back out of it, and into *Compare* and back out of that.
 
 use faultline_curriculum::Course;
-use faultline_experiments::Outcome;
+use faultline_experiments::{Outcome, has_same_panes, is_same_run};
 use faultline_run::{Panes, Recorded, RecordingRequest, Run, SavedComparison};
 use faultline_session::Session;
 use faultline_sim::Time;
@@ -35,7 +35,7 @@ impl LessonState {
     pub fn saved_comparison(&self) -> Option<SavedComparison> {
         let session = self.session();
         if let Some(pending) = &self.experiment.carried.pending
-            && is_same(&pending.run, &session.edits())
+            && is_same_run(&pending.run, &session.edits())
         {
             return Some(pending.saved.clone());
         }
@@ -109,7 +109,7 @@ impl LessonState {
         let mut earlier = Session::open_among(&[session.system()], &Course::default(), run).ok()?;
         earlier.keep_until(session.end());
         let (run, current) = (earlier.edits(), session.edits());
-        let is_comparable = has_same_panes(&run, &current) && !is_same(&run, &current);
+        let is_comparable = has_same_panes(&run, &current) && !is_same_run(&run, &current);
         (is_comparable && self.may_precede(&run)).then_some(earlier)
     }
 
@@ -156,7 +156,25 @@ impl LessonState {
                 self.write_address_soon();
             }
         }
+        self.record_earlier_run_again();
         self.finish_adopting()
+    }
+
+    /// A program's tape cannot be extended, so a longer period needs the earlier run recorded again.
+    fn record_earlier_run_again(&mut self) {
+        let outlook = &self.playback.outlook;
+        let end = self.session().end();
+        let is_short = |earlier: &&Outcome| !earlier.run().code.is_empty() && earlier.end() < end;
+        if let Some(earlier) = outlook.earlier().filter(is_short)
+            && self.content.is_playground()
+            && self.experiment.carried.pending.is_none()
+        {
+            self.adopt(SavedComparison {
+                end,
+                is_question: outlook.question().is_some(),
+                before: Some(earlier.run().clone()),
+            });
+        }
     }
 
     /// Keeps the question while *Compare* shows its runs, and goes back to the earlier run in grey
@@ -165,8 +183,9 @@ impl LessonState {
         let session = self.playback.session();
         let carried = &mut self.experiment.carried;
         let previous = std::mem::replace(&mut carried.sides, session.sides());
-        let is_left =
-            |[_, second]: &[Run; 2]| session.pane_count() == 1 && is_same(second, &session.edits());
+        let is_left = |[_, second]: &[Run; 2]| {
+            session.pane_count() == 1 && is_same_run(second, &session.edits())
+        };
         let Some(sides) = carried.sides.clone().or(previous.filter(is_left)) else {
             return;
         };
@@ -174,7 +193,8 @@ impl LessonState {
         let is_compared = session.is_compared();
         // A link's comparison takes precedence.
         let is_linked = carried.pending.as_ref();
-        let is_linked = is_linked.is_some_and(|pending| is_same(&pending.run, &session.edits()));
+        let is_linked =
+            is_linked.is_some_and(|pending| is_same_run(&pending.run, &session.edits()));
         if self.content.is_playground() && !is_linked && (is_question || !is_compared) {
             let [first, _] = sides;
             self.adopt(SavedComparison {
@@ -187,7 +207,7 @@ impl LessonState {
 
     fn finish_adopting(&mut self) -> bool {
         let pending = self.experiment.carried.pending.take();
-        let pending = pending.filter(|pending| is_same(&pending.run, &self.session().edits()));
+        let pending = pending.filter(|pending| is_same_run(&pending.run, &self.session().edits()));
         let Some(mut pending) = pending else {
             return false;
         };
@@ -246,15 +266,4 @@ impl LessonState {
             });
         }
     }
-}
-
-/// Whether two runs in normal form are the same, wherever their cursors are.
-fn is_same(first: &Run, second: &Run) -> bool {
-    (first.seed, &first.params, &first.panes) == (second.seed, &second.params, &second.panes)
-        && (&first.commands, &first.code) == (&second.commands, &second.code)
-}
-
-pub(crate) fn has_same_panes(first: &Run, second: &Run) -> bool {
-    let [first, second] = [first, second].map(|run| run.panes.iter().map(|pane| &pane.id));
-    first.eq(second)
 }

@@ -4,12 +4,11 @@
 use std::rc::Rc;
 
 use faultline_experiments::{
-    Advice, Comparison, Outcome, Question, StepWording, Summarise, Summary,
+    Advice, Comparison, Outcome, Question, StepWording, Summarise, Summary, has_same_panes,
 };
 use faultline_session::Session;
 use faultline_sim::Time;
 
-use crate::experiment::carried::has_same_panes;
 use crate::panes;
 
 /// The number of events between checks of the clock.

@@ -369,3 +369,28 @@ fn the_events_of_later_steps_are_named_and_can_be_dropped() {
     let remaining = later_commands(tab.send(Intent::Remove(*id)).rest().session());
     assert_eq!(remaining, later[..later.len() - 1]);
 }
+
+#[test]
+fn the_reason_why_a_setting_is_idle_is_true_of_the_run_that_was_changed() {
+    let mut tab = Tab::paused("#/breaker");
+    tab.send(Intent::Ask(&questions("breaker")[1])).rest();
+    tab.press("b")
+        .rest()
+        .adjust_in(Panes::Only(1), "queue", "50");
+    assert_says(tab.rest().sentence(), "With a queue of 50");
+    tab.adjust_in(Panes::Only(1), "probes", "2");
+    assert!(!tab.rest().sentence().contains("there is no breaker"));
+
+    let mut tab = Tab::paused("#/service");
+    for (name, value) in [
+        ("arrivals", "even"),
+        ("rate", "1"),
+        ("workers", "4"),
+        ("cores", "1"),
+    ] {
+        tab.adjust(name, value).rest();
+    }
+    let sentence = tab.adjust("cores", "4").rest().sentence();
+    assert_says(&sentence, "makes no difference here");
+    assert!(!sentence.contains("every worker has a core"), "{sentence}");
+}

@@ -80,6 +80,7 @@ fn a_step_counts_each_student_once_however_often_they_report() {
     assert_eq!(view(&lab, 2)["sharing"], 4);
     // Students who have left no longer count as sharing, but their results still count.
     assert_eq!(view(&lab, 3)["sharing"], 0);
+    assert_eq!(view(&lab, 3)["absent"], 4);
     assert_eq!(view(&lab, 3)["rows"][0]["solved"], 1);
 }
 

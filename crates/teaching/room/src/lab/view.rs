@@ -23,6 +23,8 @@ pub struct View {
     assignment: Assignment,
     /// The students who are sharing their progress now.
     sharing: usize,
+    /// The students who have fallen silent without withdrawing their progress.
+    absent: usize,
     /// The steps that someone is on, and the tasks that someone has reached.
     rows: Vec<Row>,
     /// The open requests, oldest first.
@@ -104,6 +106,9 @@ impl Lab {
             number: self.number,
             assignment,
             sharing: steps.values().map(|step| step.here.len()).sum(),
+            absent: (self.students.values())
+                .filter(|student| student.progress.is_some() && is_absent(student))
+                .count(),
             rows: steps.iter().map(|(place, step)| step.row(place)).collect(),
             requests: self.requests().into_iter().map(waiting).collect(),
         })

@@ -1,6 +1,7 @@
 //! Changing the settings of runs that have a program or a protocol in Python.
 
 use faultline_page::intent::Intent;
+use faultline_page::playback::HasPlayback as _;
 
 use crate::support::experiments::{experiment, starts};
 use crate::support::{SHARDING, Tab, assert_says};
@@ -84,4 +85,15 @@ fn a_links_earlier_run_is_recorded_if_it_has_a_program() {
     let reloaded = tab.send(Intent::Seed(7)).reload();
     assert_says(tab.sentence(), "other random choices");
     assert_eq!(reloaded.sentence(), tab.sentence());
+}
+
+#[test]
+fn a_late_fault_is_still_compared_with_the_run_before_it() {
+    let mut tab = Tab::paused("#/two-generals");
+    let end = tab.session().end();
+    tab.seek(13_000)
+        .send(Intent::Inject("loss 50".into()))
+        .send(Intent::Hold);
+    assert_says(tab.rest().sentence(), "When the network starts losing");
+    assert!(tab.state.playback().summary().unwrap().end > end);
 }

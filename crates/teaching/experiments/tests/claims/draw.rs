@@ -9,7 +9,7 @@ use rand::seq::IndexedRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
 use rand_pcg::Pcg64;
 
-use crate::check::Checked;
+use super::check::Checked;
 
 /// A draw whose run has more events than this is drawn again, because its trace is slow to read.
 const EVENTS_MAX: u64 = 60_000;

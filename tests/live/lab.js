@@ -77,7 +77,7 @@ test("the headline names a step only if it has the most students", () => {
   const says = (/** @type {number[]} */ ...counts) => {
     /** @type {any[]} */
     const rows = counts.map((here, index) => ({ here, place: { lesson: "06", step: `${index + 1}` } }));
-    const lab = { number: 1, assignment: { lesson: "06", title: "" }, sharing: counts.reduce((a, b) => a + b), rows, requests: [] };
+    const lab = { number: 1, assignment: { lesson: "06", title: "" }, sharing: counts.reduce((a, b) => a + b), absent: 0, rows, requests: [] };
     return headline(lab, outlines).join("");
   };
   assert.equal(says(3, 13, 20), "13 of 36 students are on step 2");

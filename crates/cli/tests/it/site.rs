@@ -264,10 +264,9 @@ fn a_lesson_that_starts_from_the_answer_to_another_is_not_published() {
     let answer = scratch.read("lessons/60-tickets/solution.design.toml");
     scratch.write("lessons/61-sequel/starter.design.toml", answer);
     let refused = scratch.call(SITE);
-    let message = String::from_utf8_lossy(&refused.stderr);
-    assert!(!refused.status.success());
+    assert_ne!(refused.code, 0);
     let expected = "61-sequel shows a design that wins the brief of 60-tickets";
-    assert!(message.contains(expected), "{message}");
+    assert!(refused.err.contains(expected), "{}", refused.err);
 }
 
 #[test]

@@ -38,15 +38,23 @@ fn the_whole_course_converts_without_losing_text() {
     );
     assert!(!report.out.contains(": shortened its"), "{report:?}");
     // Lint has played every converted step against the checks that its author wrote.
-    // Two of them expect the counts of a registry that hands out expired entries.
+    // One expects a throughput that was a tenth too low, and two the counts of a registry that
+    // hands out expired entries.
     let to_fix: Vec<_> = report
         .out
         .lines()
         .filter(|line| line.contains("To fix"))
         .collect();
-    let why = "this check fails after the step's button has played (found: 9)";
-    let outdated = |line| format!("To fix: 12-discovery/lesson.toml:{line}:29: {why}");
-    assert_eq!(to_fix, [87, 89].map(outdated));
+    let why = "this check fails after the step's button has played";
+    let outdated = [
+        ("02-scaling", "87:44", 22),
+        ("12-discovery", "87:29", 9),
+        ("12-discovery", "89:29", 9),
+    ];
+    let line = |(slug, place, found)| {
+        format!("To fix: {slug}/lesson.toml:{place}: {why} (found: {found})")
+    };
+    assert_eq!(to_fix, outdated.map(line));
     for (path, old) in files.iter().filter(|(path, _)| path.contains("/lesson.")) {
         assert_eq!(scratch.read(&format!("lessons/{path}.orig")), *old);
         let (slug, name) = path.split_once('/').unwrap();

@@ -40,6 +40,12 @@ fn each_point_is_what_run_gives_on_any_number_of_cores() {
             ["1", "3"],
             "latency_ms_mean",
         ),
+        (
+            "service --set nodes=2 --until 9s",
+            "phase",
+            ["1", "3"],
+            "latency_ms_mean",
+        ),
         (program, "nodes", ["2", "5"], "chi_square"),
     ] {
         let line = format!(
@@ -52,11 +58,10 @@ fn each_point_is_what_run_gives_on_any_number_of_cores() {
             let run = json(&format!("run {setup} --set {param}={value} --seed 5"));
             let point = &sweep["lines"][0]["points"][stop];
             let value = run["metrics"][metric].as_f64().expect("a number");
-            assert_eq!(
-                point["samples"][1],
-                json!({ "seed": 5, "value": value }),
-                "{line}"
-            );
+            // A latency of 0 means that no request has ended, which leaves a gap.
+            let is_gap = metric == "latency_ms_mean" && value == 0.0;
+            let sample = (!is_gap).then(|| json!({ "seed": 5, "value": value }));
+            assert_eq!(point["samples"][1], json!(sample), "{line}");
             assert_eq!(point["params"], run["params"], "{line}");
         }
     }

@@ -157,7 +157,7 @@ impl Topic for Balancing {
             "slow_node" | "slow_load_factor" if lacks_slow_server => {
                 "there is no server {param.slow_node}"
             }
-            "slow_load_factor" if !figures.has("param.slow_node") => {
+            "slow_node" | "slow_load_factor" if !figures.has("param.slow_node") => {
                 "no server is chosen to be slow or fast"
             }
             "nodes" | "health_check" if is_unbalanced => "there is no load balancer",

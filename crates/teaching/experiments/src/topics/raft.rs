@@ -34,10 +34,12 @@ impl Topic for Raft {
         let now = runs.now;
         let mut findings = Vec::new();
         if now.has("stranded_leader") {
-            findings.push(Rank::Harm.says(
-                "node {stranded_leader} still believes that it leads, but it hears from no \
-                 majority, so it cannot commit",
-            ));
+            let is_old = runs.before.is_some() && !runs.differs("stranded_leader");
+            let again = if is_old { ", as before" } else { "" };
+            findings.push(Rank::Harm.says(format!(
+                "node {{stranded_leader}} still believes that it leads, but it hears from no \
+                 majority, so it cannot commit{again}"
+            )));
         } else if now.number("leaders") > 1.0 {
             findings.push(Rank::Harm.says("{leaders} nodes end up believing that they lead"));
         }

@@ -186,8 +186,9 @@ fn removals(runs: &Runs) -> Option<String> {
         return None;
     }
     let is_one_more = runs.earlier("servers_removed") == Some(now.number("servers_removed") - 1.0);
-    let template = if is_one_more && !runs.added_command().is_empty() && now.has("removed_after_ms")
-    {
+    // If the earlier run removes a server after that moment too, the delay is another fault's.
+    let is_timed = now.has("removed_after_ms") && !runs.had("removed_after_ms");
+    let template = if is_one_more && is_timed && !runs.added_command().is_empty() {
         "the health checks take {removed_after_ms} to remove a server"
     } else {
         "{servers_removed|1: one server fails its|# servers fail their} health checks"

@@ -224,6 +224,14 @@ fn rejections_come_first_when_health_checks_remove_every_server() {
 }
 
 #[test]
+fn a_new_server_is_not_blamed_for_a_later_removal() {
+    let loss = Changes::commands(&[(14_600, "loss 100")]);
+    let trial = Trial::new("service", loss, Changes::commands(&[(7_400, "add")]), None);
+    trial.assert_says("When another server joins");
+    assert!(!trial.sentence.contains("to remove"), "{}", trial.sentence);
+}
+
+#[test]
 fn a_larger_server_is_credited_with_its_share_of_the_whole_run() {
     let larger = Changes::commands(&[(0, "size 1 2")]);
     let weighted = Changes::params(&[("policy", "weighted")]);

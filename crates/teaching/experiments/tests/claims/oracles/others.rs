@@ -133,7 +133,8 @@ fn raft(trace: &Trace, facts: &mut Facts) {
             }
             // Only a node that does not lead has an election timer.
             ("timer_set", ..) if *entry.label == *"Election" => drop(leaders.remove(node(entry))),
-            ("crashed" | "restarted", ..) => drop(leaders.remove(node(entry))),
+            // The draws never resume a node.
+            ("crashed" | "restarted" | "paused", ..) => drop(leaders.remove(node(entry))),
             _ => {}
         }
     }

@@ -184,7 +184,7 @@ class Coordinator(Node):
 
 
 @runs_on(
-    "W1 W2 W3 W4", at=[(0.25, 0), (0.7, 0), (0.25, 1), (0.7, 1)], fixed=True
+    "W1 W2 W3 W4", at=[(0.24, 0), (0.8, 0), (0.24, 1), (0.8, 1)], fixed=True
 )
 class Worker(Node):
     """Runs one attempt at a time, and serves the files that its maps wrote."""

@@ -1,4 +1,4 @@
-//! What an experiment measures of a run, beyond its metrics.
+//! Measurements of a run for experiments, beyond its metrics.
 
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::Time;

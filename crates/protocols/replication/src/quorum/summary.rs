@@ -1,4 +1,4 @@
-//! What the headline and an experiment measure of a run, beyond its metrics.
+//! Measurements of a run for the headline and experiments, beyond its metrics.
 
 use faultline_runtime::{Lab, Scene};
 

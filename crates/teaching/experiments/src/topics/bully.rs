@@ -124,13 +124,14 @@ impl Topic for Bully {
         if now.has("successor") && !is_overshadowed {
             findings.extend(succession(runs));
         } else if findings.is_empty() {
-            findings.push(Rank::Effect.says(match now.has("leaderless_ms") {
-                true => {
-                    "the cluster spends {leaderless_ms} without a leader{instead of leaderless_ms}"
-                }
-                false if now.has("two_leaders_ms") => "node {leader} leads in the end",
-                false if added_verb(runs).is_some() => "node {leader} stays leader",
-                false => "node {leader} leads throughout",
+            findings.push(Rank::Effect.says(if now.has("leaderless_ms") {
+                "the cluster spends {leaderless_ms} without a leader{instead of leaderless_ms}"
+            } else if now.has("two_leaders_ms") {
+                "node {leader} leads in the end"
+            } else if added_verb(runs).is_some() {
+                "node {leader} stays leader"
+            } else {
+                "node {leader} leads throughout"
             }));
         }
         if !is_split && runs.differs("two_leaders_ms") {

@@ -1,4 +1,4 @@
-//! What the topics about serving requests share: load balancing, rate limiting and the circuit
+//! Code shared by the topics on serving requests: load balancing, rate limiting and the circuit
 //! breaker.
 
 use faultline_sim::{Span, Time};

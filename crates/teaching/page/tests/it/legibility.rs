@@ -37,7 +37,8 @@ fn no_step_loses_its_chart_on_a_small_phone() {
             let views = screens::views(&session);
             let charts = |screen: &Screen| {
                 let canvases = screen.paint(&session, &views, Shown::Result).into_iter();
-                let charts = canvases.filter(|one| legibility::missing_chart(&one.list).is_none());
+                let charts =
+                    canvases.filter(|canvas| legibility::missing_chart(&canvas.list).is_none());
                 charts.count()
             };
             if charts(&phone) < charts(&laptop) {

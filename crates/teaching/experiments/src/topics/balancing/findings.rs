@@ -1,4 +1,4 @@
-//! What to say of a load balancer's run.
+//! Findings about a load balancer's run.
 
 use crate::Figures;
 use crate::topics::requests::{compared, stalled};

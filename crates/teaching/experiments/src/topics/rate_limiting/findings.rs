@@ -1,4 +1,4 @@
-//! What to say of a rate limiter's run, user by user.
+//! Findings about a rate limiter's run, user by user.
 
 use std::fmt;
 

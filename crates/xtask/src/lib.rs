@@ -18,8 +18,6 @@ mod failures;
 #[cfg(test)]
 mod features;
 mod filters;
-#[cfg(feature = "publish")]
-mod imports;
 mod jobs;
 mod layout;
 mod lints;
@@ -42,8 +40,6 @@ mod site;
 #[cfg(feature = "publish")]
 mod split;
 mod steps;
-#[cfg(any(feature = "publish", test))]
-mod streams;
 mod test;
 mod trunk;
 mod wasm_tests;

@@ -2,8 +2,6 @@
 
 import { XzReadableStream } from "xz-decompress";
 
-import { restore } from "./streams.js";
-
 /** @typedef {{ number: number, module: Promise<WebAssembly.Module> }} Chunk */
 
 /** A pack has hundreds of chunks, and it takes a while to compile or instantiate each. */
@@ -65,13 +63,7 @@ async function decompress(response) {
   const blocks = [];
   // Each read decodes one slice. A whole file at once would freeze a phone for 200 ms.
   for (let block; (block = (await reader.read()).value); await nextTask()) blocks.push(block);
-  const bytes = new Uint8Array(blocks.reduce((sum, block) => sum + block.length, 0));
-  let at = 0;
-  for (const block of blocks) {
-    bytes.set(block, at);
-    at += block.length;
-  }
-  return (await restore(bytes, nextTask)).buffer;
+  return new Blob(blocks).arrayBuffer();
 }
 
 /** @returns {TransformStream<Uint8Array, Uint8Array>} */

@@ -16,12 +16,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, anyhow};
 use faultline_bind::bind;
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
-use walrus::{ConstExpr, Element, ElementItems, ElementKind, Module};
 
 use crate::context::Context;
-use crate::imports;
 use crate::packs::{Lists, packs};
-use crate::streams::Streams;
 
 /// The script from which the program imports the functions that load its parts, which are named
 /// as `wasm_split_helpers` names them.
@@ -56,33 +53,9 @@ pub fn program(context: &Context, module: &Path, site: &Path) -> Result<Parts> {
     let split = wasm_split_cli_support::transform(options)
         .map_err(|error| anyhow!("splitting {}: {error:?}", module.display()))?;
     bind(&first, "app", site, true)?;
-    let main = site.join("app_bg.wasm");
-    let mut module = Module::from_file(&main)?;
-    imports::shorten(&mut module, &site.join("app.js"))?;
-    remove_placeholders(&mut module);
-    module.emit_wasm_file(main)?;
     fs::remove_file(first)?;
     let needs = split.prefetch_map.into_iter().collect();
     Ok(Parts { folder, needs })
-}
-
-/// The splitter reserves each chunk's slots in the function table with a segment of nulls, so that
-/// wasm-bindgen leaves them alone. A table starts out null anyway, so the browser need not download
-/// and apply a thousand such segments.
-fn remove_placeholders(module: &mut Module) {
-    let is_null = |item: &ConstExpr| matches!(item, ConstExpr::RefNull(_));
-    let placeholders = module.elements.iter().filter_map(|segment: &Element| {
-        match (&segment.kind, &segment.items) {
-            (ElementKind::Active { table, .. }, ElementItems::Expressions(_, items)) => {
-                items.iter().all(is_null).then_some((*table, segment.id()))
-            }
-            _ => None,
-        }
-    });
-    for (table, segment) in placeholders.collect::<Vec<_>>() {
-        module.tables.get_mut(table).elem_segments.remove(&segment);
-        module.elements.delete(segment);
-    }
 }
 
 impl Parts {
@@ -90,10 +63,7 @@ impl Parts {
     /// chunks, each after its number and its length as big-endian 32-bit integers.
     pub fn pack(&self, site: &Path) -> Result<()> {
         let main = site.join("app_bg.wasm");
-        let code = fs::read(&main)?;
-        let mut streams = Streams::default();
-        streams.push(&[], &code)?;
-        write_compressed(site, "app", streams)?;
+        write_compressed(site, "app", &fs::read(&main)?)?;
         fs::remove_file(main)?;
         let mut chunks = BTreeMap::new();
         for name in self.needs.values().flatten() {
@@ -107,11 +77,12 @@ impl Parts {
         }
         let packs = packs(&self.needs, |name| chunks[name.as_str()].1.len());
         for (pack, names) in &packs.chunks {
-            let mut streams = Streams::default();
+            let mut bytes = Vec::new();
             for (head, code) in names.iter().map(|name| &chunks[name.as_str()]) {
-                streams.push(head, code)?;
+                bytes.extend_from_slice(head);
+                bytes.extend_from_slice(code);
             }
-            write_compressed(site, pack, streams)?;
+            write_compressed(site, pack, &bytes)?;
         }
         let mut loader = LOADER_HEAD.to_owned();
         for (part, names) in &packs.of_part {
@@ -128,7 +99,7 @@ impl Parts {
 
 /// GitHub Pages offers only gzip, and xz makes WebAssembly a sixth smaller than that does. The file
 /// is named `.bin` because some web servers refuse extensions that they do not know.
-fn write_compressed(site: &Path, name: &str, streams: Streams) -> Result<()> {
+fn write_compressed(site: &Path, name: &str, bytes: &[u8]) -> Result<()> {
     let mut options = XzOptions::with_preset(9);
     options.set_check_sum_type(CheckType::Crc32);
     // Keep the dictionary small, because the browser allocates all of it.
@@ -139,7 +110,7 @@ fn write_compressed(site: &Path, name: &str, streams: Streams) -> Result<()> {
     options.lzma_options.lc = 4;
     options.lzma_options.nice_len = 273;
     let mut writer = XzWriter::new(Vec::new(), options)?;
-    writer.write_all(&streams.finish()?)?;
+    writer.write_all(bytes)?;
     let file = site.join(format!("{name}.bin"));
     fs::write(&file, writer.finish()?).with_context(|| format!("writing {file:?}"))
 }

@@ -12,9 +12,9 @@ use super::offline::until_kept;
 use crate::browser::support::{course, lesson};
 
 /// The most bytes, after gzip, that may be downloaded before a lesson is live.
-const BYTES_MAX: usize = 700_000;
+const BYTES_MAX: usize = 800_000;
 /// The same for a design brief, which needs the studio's system.
-const BRIEF_BYTES_MAX: usize = 800_000;
+const BRIEF_BYTES_MAX: usize = 900_000;
 /// The same for a phone that joins a live room.
 const PHONE_BYTES_MAX: usize = 150_000;
 /// The most bytes that a lesson without code may download unasked, for its offline copy too.

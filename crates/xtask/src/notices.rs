@@ -16,6 +16,9 @@ use crate::setup::wasm::TARGET;
 /// The file's name, in the site and in the archive.
 pub const FILE: &str = faultline_site::NOTICES;
 
+/// The licence of the page's font.
+pub const FONT_LICENCE: &str = "static/page/fonts/OFL.txt";
+
 const PREAMBLE: &str = include_str!("notices/preamble.txt");
 /// Standard licence texts by SPDX identifier, for packages that are published without a licence
 /// file.
@@ -63,7 +66,7 @@ pub fn of_site(context: &Context) -> Result<String> {
     packages.extend(npm_packages(&context.root)?);
     packages.push(Package {
         heading: "Arimo, the font (OFL-1.1)".to_owned(),
-        texts: vec![read(&context.root.join("static/page/fonts/OFL.txt"))?],
+        texts: vec![read(&context.root.join(FONT_LICENCE))?],
     });
     Ok(document(&packages))
 }

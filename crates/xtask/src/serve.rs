@@ -98,11 +98,13 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
 
     let (changed, changes) = mpsc::channel();
     let mut watcher = notify::recommended_watcher(changed)?;
-    // Single files are watched through their folder, because an editor may save by replacing them.
-    watcher.watch(&context.root, RecursiveMode::NonRecursive)?;
-    let paths = WATCHED.map(|(path, _)| context.root.join(path));
-    for folder in paths.iter().filter(|path| path.is_dir()) {
-        watcher.watch(folder, RecursiveMode::Recursive)?;
+    for path in WATCHED.map(|(path, _)| context.root.join(path)) {
+        if path.is_dir() {
+            watcher.watch(&path, RecursiveMode::Recursive)?;
+        } else if let Some(folder) = path.parent().filter(|folder| folder.is_dir()) {
+            // A file is watched through its folder, because an editor may save by replacing it.
+            watcher.watch(folder, RecursiveMode::NonRecursive)?;
+        }
     }
     thread::scope(|scope| {
         // Download the npm packages while the page compiles. If that fails, the editor's step

@@ -43,6 +43,11 @@ const PROGRAMS: &str = "--bin app --bin assembler";
 /// The modules of the other packages.
 const MODULES: &str = "--lib";
 
+/// The folder of the node tester's report scripts.
+pub const REPORT_SCRIPTS: &str = "crates/tester/report/src/script";
+/// The style sheet of its report.
+pub const REPORT_STYLE: &str = "crates/tester/report/src/page/style.css";
+
 /// A folder that a web server can serve, and how its programs are compiled.
 pub struct Site<'a> {
     context: &'a Context,
@@ -129,12 +134,8 @@ impl<'a> Site<'a> {
     /// security policy forbids a report's inline script and styles, so it serves them as files.
     fn copy_tester_files(&self, folder: &Path) -> Result<()> {
         let root = &self.context.root;
-        let report = root.join("crates/tester/report/src");
-        copy_folder(&report.join("script"), &folder.join("report"))?;
-        copy_file(
-            &report.join("page/style.css"),
-            &folder.join("report/style.css"),
-        )?;
+        copy_folder(&root.join(REPORT_SCRIPTS), &folder.join("report"))?;
+        copy_file(&root.join(REPORT_STYLE), &folder.join("report/style.css"))?;
         fs::write(folder.join("manual.html"), manual::page(root)?).context("writing the manual")
     }
 
@@ -159,10 +160,10 @@ impl<'a> Site<'a> {
         }
     }
 
-    /// Writes the third-party notices, unless the dependencies are the same as last time.
+    /// Writes the third-party notices, unless their sources are the same as last time.
     pub fn write_notices(&self) -> Result<()> {
         let file = self.folder.join(notices::FILE);
-        let sources = ["Cargo.lock", "package-lock.json"];
+        let sources = ["Cargo.lock", "package-lock.json", notices::FONT_LICENCE];
         let is_older = |source: &&str| modified(&self.context.root.join(source)) < modified(&file);
         if sources.iter().all(is_older) {
             return Ok(());

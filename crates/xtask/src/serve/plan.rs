@@ -5,18 +5,35 @@ use std::path::Path;
 
 use notify::{Event, EventKind};
 
+use crate::notices::FONT_LICENCE;
+use crate::site::{REPORT_SCRIPTS, REPORT_STYLE};
+
 /// The watched paths, each with the parts to rebuild when it changes.
-pub const WATCHED: [(&str, &[Part]); 9] = [
+pub const WATCHED: [(&str, &[Part]); 12] = [
     ("static", &[Part::Files]),
     ("index.html", &[Part::Files]),
+    ("docs/nodes.md", &[Part::Files]),
+    ("docs/maelstrom.md", &[Part::Files]),
+    ("examples/nodes", &[Part::Files]),
     ("lessons", &[Part::Lessons]),
     ("src", &[Part::Program]),
-    ("crates", &[Part::Program, Part::Lessons, Part::LearnerCode]),
-    ("examples/studio", &[Part::Program, Part::LearnerCode]),
+    ("crates", COMPILED),
+    ("examples/studio", COMPILED),
     ("Cargo.toml", &Part::ALL),
     ("Cargo.lock", &Part::ALL),
     ("package-lock.json", &[Part::Editor, Part::Notices]),
 ];
+
+/// Paths within the watched ones, each with the further parts that have a copy of it.
+const COPIED: [(&str, &[Part]); 4] = [
+    ("static/shared", &[Part::Editor, Part::LearnerCode]),
+    (FONT_LICENCE, &[Part::Notices]),
+    (REPORT_SCRIPTS, &[Part::Files]),
+    (REPORT_STYLE, &[Part::Files]),
+];
+
+/// The parts that are made from the crates.
+const COMPILED: &[Part] = &[Part::Program, Part::Lessons, Part::LearnerCode];
 
 /// A part of the site that is built by itself. The order is that of building.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -129,33 +146,31 @@ pub fn changed_parts(root: &Path, events: impl Iterator<Item = Event>) -> BTreeS
         // Building reads the files, which changes nothing.
         .filter(|event| !matches!(event.kind, EventKind::Access(_)))
         .flat_map(|event| event.paths)
-        .filter_map(|path| parts_of(path.strip_prefix(root).ok()?))
+        .filter_map(|path| Some(parts_of(path.strip_prefix(root).ok()?)))
         .flatten()
-        .copied()
         .collect()
 }
 
-fn parts_of(path: &Path) -> Option<&'static [Part]> {
+fn parts_of(path: &Path) -> Vec<Part> {
     if path.starts_with("src/workspace/code") && path.extension() == Some("js".as_ref()) {
-        return Some(&[Part::Editor]);
+        return vec![Part::Editor];
     }
-    // The editor's bundle and the tester's reports have copies of these scripts.
-    if path.starts_with("static/shared") {
-        return Some(&[Part::Files, Part::Editor, Part::LearnerCode]);
-    }
-    let watched = WATCHED
-        .iter()
-        .find(|(watched, _)| path.starts_with(watched));
-    watched.map(|(_, parts)| *parts)
+    (WATCHED.iter().chain(&COPIED))
+        .filter(|(source, _)| path.starts_with(source))
+        .flat_map(|(_, parts)| parts.iter().copied())
+        .collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use std::iter;
+    use std::{fs, iter};
 
+    use faultline_release::Source;
     use notify::event::{AccessKind, ModifyKind};
 
     use super::*;
+    use crate::context::Context;
+    use crate::site::Site;
 
     /// Builds all that can be built, and returns the parts after which pages reload.
     fn reloads(plan: &mut Plan, broken: Option<Part>) -> Vec<Part> {
@@ -213,11 +228,36 @@ mod tests {
         assert_eq!(changed("static/page/base.css"), [Part::Files]);
         let all = [Part::Program, Part::Lessons, Part::LearnerCode];
         assert_eq!(changed("crates/simulator/sim/src/lib.rs"), all);
+        assert_eq!(changed("examples/studio/shop.toml"), all);
+        assert_eq!(changed(FONT_LICENCE), [Part::Files, Part::Notices]);
+        assert_eq!(changed("docs/cli.md"), []);
         assert_eq!(changed("src/lib.rs"), [Part::Program]);
         assert_eq!(changed("src/workspace/code/editor.js"), [Part::Editor]);
         assert!(changed("static/shared/dom.js").contains(&Part::Editor));
         assert_eq!(changed("target/x"), []);
         let read = EventKind::Access(AccessKind::Any);
         assert_eq!(parts(read, "src/lib.rs"), []);
+    }
+
+    /// Copying fails if it needs a file that does not schedule it, because only those are there.
+    #[test]
+    fn every_file_that_is_copied_is_copied_again_after_an_edit() {
+        let checkout = Context::new().unwrap();
+        let scratch = checkout.target().join("tmp/copied-files");
+        let _ = fs::remove_dir_all(&scratch);
+        let reduced = Context {
+            root: scratch.join("checkout"),
+            ..Context::new().unwrap()
+        };
+        for (name, content) in Source::complete(&checkout.root).unwrap().files() {
+            if parts_of(Path::new(name)).contains(&Part::Files) {
+                let path = reduced.root.join(name);
+                fs::create_dir_all(path.parent().unwrap()).unwrap();
+                fs::write(path, content).unwrap();
+            }
+        }
+        let site = scratch.join("site");
+        Site::new(&reduced).copy_files_to(&site).unwrap();
+        assert!(site.join("test/report/style.css").is_file());
     }
 }

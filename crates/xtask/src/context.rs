@@ -16,7 +16,7 @@ const WASM: &str = "wasm";
 pub struct Context {
     /// The checkout.
     pub root: PathBuf,
-    /// Tools and the wasm32 standard library, shared by all checkouts.
+    /// Tools, shared by all checkouts.
     pub cache: PathBuf,
     pub layout: Layout,
 }

@@ -3,10 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use anyhow::{Result, anyhow, ensure};
+use anyhow::{Result, ensure};
 use faultline_site::Files;
-use markdown::ParseOptions;
-use markdown::mdast::Node;
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 /// The pages that a reader may open first: files, or folders of them.
 const ENTRY_POINTS: [&str; 3] = ["README.md", "CHANGELOG.md", "docs"];
@@ -22,7 +21,7 @@ pub fn files(source: &Files) -> Result<BTreeSet<&str>> {
         if !found.insert(name) || !is_page(name) {
             continue;
         }
-        let page = Page::parse(&String::from_utf8_lossy(&source[name]))?;
+        let page = Page::parse(&String::from_utf8_lossy(&source[name]));
         anchors.extend(page.anchors.iter().map(|anchor| format!("{name}#{anchor}")));
         for link in page.links {
             let target = resolve(name, &link);
@@ -87,25 +86,25 @@ struct Page {
 }
 
 impl Page {
-    fn parse(text: &str) -> Result<Self> {
-        let tree = markdown::to_mdast(text, &ParseOptions::gfm());
+    fn parse(text: &str) -> Self {
+        let parser = Parser::new_ext(text, Options::ENABLE_TABLES);
         let mut page = Self::default();
-        page.visit(&tree.map_err(|why| anyhow!("reading the manual: {why}"))?);
+        let definitions = parser.reference_definitions().iter();
+        (page.links).extend(definitions.map(|(_, definition)| definition.dest.to_string()));
+        let mut heading = String::new();
+        for event in parser {
+            match event {
+                Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
+                    page.links.push(dest_url.into_string());
+                }
+                Event::Start(Tag::Heading { .. }) => heading.clear(),
+                Event::Text(text) | Event::Code(text) => heading += &text,
+                Event::End(TagEnd::Heading(_)) => page.add_anchor(&heading),
+                _ => {}
+            }
+        }
         page.links.retain(|link| !link.contains(':'));
-        Ok(page)
-    }
-
-    fn visit(&mut self, node: &Node) {
-        match node {
-            Node::Link(link) => self.links.push(link.url.clone()),
-            Node::Image(image) => self.links.push(image.url.clone()),
-            Node::Definition(definition) => self.links.push(definition.url.clone()),
-            Node::Heading(_) => self.add_anchor(&node.to_string()),
-            _ => {}
-        }
-        for child in node.children().into_iter().flatten() {
-            self.visit(child);
-        }
+        page
     }
 
     /// Names a heading as GitHub does.

@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result};
+use pulldown_cmark::{Options, Parser};
 
 /// The sections of `docs/maelstrom.md` that a node's author needs.
 const SECTIONS: [&str; 2] = ["Workloads", "Services"];
@@ -18,10 +19,10 @@ struct Appendix {
 
 /// The page, for the site's `test` folder.
 pub fn page(root: &Path) -> Result<String> {
-    let mut body = html(&read(root, "docs/nodes.md")?)?;
+    let mut body = html(&read(root, "docs/nodes.md")?);
     for appendix in appendices(root)? {
         let title = appendix.title;
-        let content = html(&appendix.markdown)?;
+        let content = html(&appendix.markdown);
         body = body.replace(&format!("\"{}\"", appendix.link), &format!("\"#{title}\""));
         body += &format!("<h2 id=\"{title}\">{title}</h2>{content}");
     }
@@ -58,9 +59,10 @@ fn read(root: &Path, path: &str) -> Result<String> {
     fs::read_to_string(root.join(path)).with_context(|| format!("reading {path}"))
 }
 
-fn html(text: &str) -> Result<String> {
-    markdown::to_html_with_options(text, &markdown::Options::gfm())
-        .map_err(|why| anyhow!("reading the manual: {why}"))
+fn html(text: &str) -> String {
+    let mut html = String::new();
+    pulldown_cmark::html::push_html(&mut html, Parser::new_ext(text, Options::ENABLE_TABLES));
+    html
 }
 
 /// Replaces links into the repository with their text, because the rest of the repository is not on
@@ -90,7 +92,7 @@ mod tests {
     fn only_links_that_work_on_the_site_are_kept() {
         let page = html("See [the flags](cli.md#test), [this](#gone) and [Go](https://go.dev).");
         let expected = r#"<p>See the flags, this and <a href="https://go.dev">Go</a>.</p>"#;
-        assert_eq!(without_dead_links(&page.unwrap()), expected);
+        assert_eq!(without_dead_links(&page).trim_end(), expected);
     }
 
     #[test]

@@ -4,6 +4,7 @@
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
+pub mod csv;
 pub mod nearest;
 pub mod records;
 pub mod text;

@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use faultline_course::export::csv_line;
 use faultline_course::suite::Kind;
+use faultline_input::csv::{self, Cell};
 
 use super::{Grade, Grades, found};
 
@@ -29,11 +29,12 @@ const HEADER: [&str; 18] = [
 ];
 
 pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
-    out.write_all(csv_line(HEADER).as_bytes())?;
+    let mut text = String::new();
+    csv::row(HEADER.map(Cell::Text), &mut text);
     for grade in &grades.hand_ins {
-        out.write_all(csv_line(cells(grade).iter().map(String::as_str)).as_bytes())?;
+        csv::row(cells(grade).iter().map(|cell| Cell::Text(cell)), &mut text);
     }
-    Ok(())
+    out.write_all(text.as_bytes())
 }
 
 fn cells(grade: &Grade) -> [String; HEADER.len()] {

@@ -114,7 +114,7 @@ pub mod export {
     pub use faultline_exports::{
         Export, ExportError, Format, HistoryLine, MAX_CELLS, MAX_CLOCK_CELLS, MAX_FILE_BYTES,
         MAX_LOG_ENTRIES, MAX_ROWS, Progress, RunFileError, TransactionRecord, TransactionsLine,
-        csv_line, millis, table,
+        millis, table,
     };
     pub use faultline_run::format::progress_file::{
         LessonSteps, MAX_PROGRESS_BYTES, ProgressFileError, progress_file, read_progress_file,

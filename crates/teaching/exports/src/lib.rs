@@ -11,7 +11,7 @@
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
-pub mod csv;
+mod csv;
 mod history;
 pub mod html;
 mod json;
@@ -20,8 +20,6 @@ mod replay;
 mod results;
 mod shiviz;
 mod transactions;
-
-pub use csv::csv_line;
 
 use faultline_run::format::layout;
 use faultline_run::{RunError, SavedComparison};

@@ -3,8 +3,10 @@
 use std::iter;
 use std::ops::Range;
 
+use faultline_input::csv::Field;
+
 use super::Options;
-use super::sheet::{Cell, Edits, Sheet};
+use super::sheet::{Edits, Sheet};
 use crate::grade::owner::Platform;
 
 pub struct Layout {
@@ -27,7 +29,7 @@ pub struct Layout {
 
 impl Layout {
     pub fn of(sheet: &Sheet, options: &Options) -> Result<Self, String> {
-        let is_participant = |row: &Vec<Cell>| !digits_at_end(&row[0].text).is_empty();
+        let is_participant = |row: &Vec<Field>| !digits_at_end(&row[0].text).is_empty();
         // Canvas does not translate these headings, so they identify its gradebook. Moodle
         // translates all of its own, so its worksheet is recognised by the participant's number in
         // each row.
@@ -160,7 +162,7 @@ impl Layout {
     }
 
     /// The name of a row's student in messages.
-    pub fn name(&self, row: &[Cell]) -> String {
+    pub fn name(&self, row: &[Field]) -> String {
         format!("{} ({})", row[0].text, row[1].text)
     }
 }

@@ -1,16 +1,16 @@
 //! Matching a hand-in's owner to the rows of a gradebook.
 
+use faultline_input::csv::Field;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
 use super::Gradebook;
 use super::layout::{column, digits_at_end};
-use super::sheet::Cell;
 use crate::grade::owner::{Owner, Platform, is_short_id};
 
 /// Rows of the sheet, or why none was chosen.
 type Rows = Result<Vec<usize>, &'static str>;
-type RowFilter<'a> = &'a dyn Fn(&[Cell]) -> bool;
+type RowFilter<'a> = &'a dyn Fn(&[Field]) -> bool;
 
 const NO_MATCH: &str = "matches no student in the gradebook";
 const SEVERAL_MATCHES: &str = "matches several students or groups, so no points were entered";
@@ -28,7 +28,7 @@ impl Gradebook {
     }
 
     /// Whether Canvas has named a file after this student, and not after a group.
-    pub(super) fn is_named_after(&self, row: &[Cell], owner: &Owner) -> bool {
+    pub(super) fn is_named_after(&self, row: &[Field], owner: &Owner) -> bool {
         // A file's name has the surname first, but a gradebook may have it last, so try every
         // rotation of the listed name's words.
         let listed = words(&self.full_name(row));
@@ -57,7 +57,7 @@ impl Gradebook {
 
     fn rows_in_canvas(&self, owner: &Owner) -> Rows {
         let has_id =
-            |row: &[Cell], id: &Option<String>| id.as_ref() == Some(&row[self.layout.id].text);
+            |row: &[Field], id: &Option<String>| id.as_ref() == Some(&row[self.layout.id].text);
         let rows = self.single_match(&[
             &|row| has_id(row, &owner.id) && self.is_named_after(row, owner),
             &|row| has_id(row, &owner.id) || has_id(row, &owner.other_id),
@@ -113,7 +113,7 @@ impl Gradebook {
         let has_no_groups =
             column(&self.sheet, "Status").is_some() && column(&self.sheet, "Group").is_none();
         let given = words(&owner.name);
-        let is_namesake = |row: &[Cell]| words(&self.full_name(row)) == given;
+        let is_namesake = |row: &[Field]| words(&self.full_name(row)) == given;
         if !self.matching(&is_namesake).is_empty() {
             return Err(NO_MATCH);
         }
@@ -161,7 +161,7 @@ impl Gradebook {
         rows.filter(|at| predicate(&self.sheet.rows[*at])).collect()
     }
 
-    fn full_name(&self, row: &[Cell]) -> String {
+    fn full_name(&self, row: &[Field]) -> String {
         let cells = match self.layout.platform {
             // The last and first names may have a column each.
             Platform::Canvas => &row[..self.layout.id],

@@ -1,24 +1,18 @@
 //! A CSV file in which some cells can be replaced or left out while the others stay as they are.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 
-use csv_core::{ReadFieldResult, ReaderBuilder};
+use faultline_input::csv::{self, Field, quoted};
 use faultline_systems::text::{excerpt, pluralise};
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
-pub struct Cell {
-    /// The cell's value, without quotes or surrounding space.
-    pub text: String,
-    span: Range<usize>,
-}
-
 pub struct Sheet {
     source: String,
     delimiter: char,
-    /// The rows that are not blank, beginning with the headings. All have the same length.
-    pub rows: Vec<Vec<Cell>>,
+    /// The rows that are not blank, beginning with the headings. All have the same length, and
+    /// their texts are trimmed.
+    pub rows: Vec<Vec<Field>>,
 }
 
 /// New texts by row and column. The first column cannot be changed.
@@ -41,7 +35,7 @@ impl Sheet {
     fn check_shape(&self) -> Result<(), String> {
         const ADVICE: &str = "use the file as it was exported";
         let first = self.rows.first().ok_or("it is empty")?;
-        let line = |row: &[Cell]| self.source[..row[0].span.end].split('\n').count();
+        let line = |row: &[Field]| self.source[..row[0].span.end].split('\n').count();
         if first[0].text.to_lowercase().starts_with("sep=") {
             return Err(format!(
                 "line {} begins with \"sep=\", a hint for Excel that Canvas and Moodle cannot \
@@ -50,7 +44,7 @@ impl Sheet {
             ));
         }
         // Saving in a spreadsheet program pads a title with empty cells.
-        let is_title = |row: &[Cell]| row[1..].iter().all(|cell| cell.text.is_empty());
+        let is_title = |row: &[Field]| row[1..].iter().all(|cell| cell.text.is_empty());
         if is_title(first) && self.rows.iter().any(|row| !is_title(row)) {
             return Err(format!(
                 "line {} has only {:?}, but the headings must come first; remove the lines above \
@@ -95,7 +89,7 @@ impl Sheet {
         }
         for &row in rows {
             let cell = |&column: &usize| match edits.get(&(row, column)) {
-                Some(text) => quoted(text),
+                Some(text) => quoted(text).into_owned(),
                 // The span of a row's first cell also covers any byte order mark or line ends
                 // before it.
                 None => self.source[self.rows[row][column].span.clone()]
@@ -110,45 +104,13 @@ impl Sheet {
     }
 }
 
-fn quoted(text: &str) -> String {
-    if text.contains([',', ';', '\t', '"', '\r', '\n']) {
-        format!("\"{}\"", text.replace('"', "\"\""))
-    } else {
-        text.to_owned()
+fn parse_rows(source: &str, delimiter: u8) -> Vec<Vec<Field>> {
+    let mut rows: Vec<_> = csv::read(source, delimiter).collect();
+    for cell in rows.iter_mut().flatten() {
+        cell.text = cell.text.trim().to_owned();
     }
-}
-
-fn parse_rows(source: &str, delimiter: u8) -> Vec<Vec<Cell>> {
-    let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
-    let mut rows = Vec::new();
-    let mut row = Vec::<Cell>::new();
-    let mut buffer = vec![0; source.len() + 1];
-    let mut start = 0;
-    let mut at = 0;
-    let mut length = 0;
-    loop {
-        let (result, read, written) =
-            reader.read_field(&source.as_bytes()[at..], &mut buffer[length..]);
-        at += read;
-        length += written;
-        match result {
-            ReadFieldResult::InputEmpty | ReadFieldResult::OutputFull => {}
-            ReadFieldResult::End => return rows,
-            ReadFieldResult::Field { record_end } => {
-                row.push(Cell {
-                    text: String::from_utf8_lossy(&buffer[..length]).trim().to_owned(),
-                    // The byte that ended the cell has been read too, unless the file ended it.
-                    span: start..at - read.min(1),
-                });
-                start = at;
-                length = 0;
-                if record_end {
-                    let is_used = row.iter().any(|cell| !cell.text.is_empty());
-                    rows.extend(is_used.then_some(std::mem::take(&mut row)));
-                }
-            }
-        }
-    }
+    rows.retain(|row| row.iter().any(|cell| !cell.text.is_empty()));
+    rows
 }
 
 #[cfg(test)]

@@ -1,12 +1,12 @@
 //! Exports the metrics over time as CSV, sampled at a fixed interval.
 
+use faultline_input::csv::{Cell, row};
 use faultline_session::Session;
 use faultline_session::early_end::metrics_and_end;
-use faultline_session::samples::{Row, SAMPLE_EVENTS, Samples, Table};
+use faultline_session::samples::{Number, Row, SAMPLE_EVENTS, Samples, Table};
 use faultline_sim::{Span, Time};
 use faultline_systems::{Lab, Metrics};
 
-use super::{Cell, row};
 use crate::{ExportError, MAX_CELLS, MAX_ROWS, Progress, RunName};
 
 /// The number of events between checks of the table's size.
@@ -125,10 +125,13 @@ fn header(table: &Table, several: bool, out: &mut String) {
 }
 
 fn write_row(table: &Table, sampled: &Row, pane: Option<&RunName>, out: &mut String) {
-    let cells = table.columns().map(|(column, _)| {
-        let number = sampled.number(column);
-        number.map_or(Cell::Empty, Cell::from)
-    });
+    let cells = table
+        .columns()
+        .map(|(column, _)| match sampled.number(column) {
+            Some(Number::Int(count)) => Cell::Int(count),
+            Some(Number::Float(measure)) => Cell::Float(measure),
+            None => Cell::Empty,
+        });
     let head = [Cell::Float(sampled.at.as_millis_f64())];
     let id = pane.map(|name| Cell::Text(&name.id));
     let title = pane.map(|name| Cell::Text(&name.title));

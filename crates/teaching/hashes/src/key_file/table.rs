@@ -1,8 +1,6 @@
 //! A file with several columns, one of which holds the keys.
 
-use std::iter;
-
-use csv_core::{ReadFieldResult, ReaderBuilder};
+use faultline_input::csv;
 use faultline_input::text::normalize;
 use faultline_systems::text::{excerpt, listed};
 
@@ -285,41 +283,19 @@ impl Table {
 
 /// The rows that are not blank.
 fn rows(text: &str, separator: u8) -> impl Iterator<Item = Row> {
-    let mut reader = ReaderBuilder::new().delimiter(separator).build();
-    let mut buffer = vec![0; 1_024];
-    let mut end = 0;
     let mut line = 1;
-    let next_row = move || {
+    let mut end = 0;
+    csv::read(text, separator).filter_map(move |fields| {
         let start = end;
-        let mut cells = Vec::new();
-        let mut length = 0;
-        loop {
-            let (result, read, written) =
-                reader.read_field(&text.as_bytes()[end..], &mut buffer[length..]);
-            end += read;
-            length += written;
-            match result {
-                ReadFieldResult::InputEmpty => {}
-                ReadFieldResult::OutputFull => buffer.resize(2 * buffer.len(), 0),
-                ReadFieldResult::End => return None,
-                ReadFieldResult::Field { record_end } => {
-                    cells.push(String::from_utf8_lossy(&buffer[..length]).into_owned());
-                    length = 0;
-                    if record_end {
-                        break;
-                    }
-                }
-            }
-        }
+        end = fields.last()?.span.end;
         let source = text[start..end].trim_start_matches('\n');
         line += end - start - source.len();
         let row = Row {
             line,
-            cells,
+            cells: fields.into_iter().map(|field| field.text).collect(),
             is_unclosed: source.trim_end().contains('\n') && source.matches('"').count() % 2 == 1,
         };
         line += source.matches('\n').count();
-        Some((!is_markup(source.trim()) && row.filled().count() > 0).then_some(row))
-    };
-    iter::from_fn(next_row).flatten()
+        (!is_markup(source.trim()) && row.filled().count() > 0).then_some(row)
+    })
 }

@@ -1,7 +1,7 @@
 //! Every vote of a lecture. It lasts as long as the tab, through reloads and from lesson to lesson.
 //! The totals outlive it in the [archive](super::archive).
 
-use faultline_exports::csv::{Cell, row};
+use faultline_input::csv::{Cell, row};
 use serde::{Deserialize, Serialize};
 
 use super::own::PosedQuestion;

@@ -31,6 +31,6 @@ export class Source {
  */
 function split(bytes) {
   const [first, second] = new Uint8Array(bytes);
-  const encoding = first === 0xff || second === 0 ? "utf-16le" : first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
+  const encoding = first === 0xff && second === 0xfe ? "utf-16le" : first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
   return new TextDecoder(encoding).decode(bytes).split(/\r\n?|\n/);
 }

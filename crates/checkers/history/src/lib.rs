@@ -58,8 +58,8 @@ pub const MAX_BYTES: usize = 256 << 20;
 
 /// The error message for a binary file. It mentions the likely causes: histories are often shared
 /// as archives, and Jepsen also stores each test in binary files.
-const BINARY: &str = "this is a binary file, not UTF-8 or UTF-16 text; unpack it if it is an \
-                      archive, and use a run's history.edn, history.txt or jepsen.log";
+const BINARY: &str = "this is a binary file, or UTF-16 without a byte order mark; unpack it if it is \
+                      an archive, and use a run's history.edn, history.txt or jepsen.log in UTF-8";
 
 /// The workload of a history, which determines its checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -47,7 +47,10 @@ pub enum KeyFileError {
     )]
     Workbook,
     /// Any other file that is not text.
-    #[error("the file is binary, not text; use a text file with one key to a line")]
+    #[error(
+        "the file is binary, or UTF-16 without a byte order mark; use UTF-8 text with one key to a \
+         line"
+    )]
     Binary,
     /// Text in an encoding that could only be guessed.
     #[error(transparent)]
@@ -112,11 +115,13 @@ pub fn text_of(bytes: &[u8]) -> Result<String, KeyFileError> {
         return Err(KeyFileError::TooLarge);
     }
     let has_utf16_bom = matches!(bytes, [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]);
-    match decode(bytes) {
-        Ok(text) if !text.contains('\0') => Ok(text),
-        Err(error) if has_utf16_bom || !bytes.contains(&0) => Err(error.into()),
-        _ => Err(KeyFileError::Binary),
-    }
+    decode(bytes).map_err(|error| {
+        if has_utf16_bom || !bytes.contains(&0) {
+            error.into()
+        } else {
+            KeyFileError::Binary
+        }
+    })
 }
 
 /// Reads each line as one key.

@@ -35,7 +35,7 @@ impl Design {
         }
         let text = decode(bytes).map_err(|error| DesignError {
             line: Some(error.line),
-            ..DesignError::new("This is neither UTF-8 text nor UTF-16. Save the file as UTF-8.")
+            ..DesignError::new("This is neither UTF-8 text nor UTF-16 with a byte order mark. Save the file as UTF-8.")
         })?;
         Self::parse(&text)
     }

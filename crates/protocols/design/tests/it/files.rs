@@ -36,7 +36,8 @@ fn a_file_is_read_alike_however_it_was_saved() {
     ] {
         assert_eq!(Design::read(saved.as_bytes()), expected, "{saved}");
         for order in [u16::to_le_bytes, u16::to_be_bytes] {
-            let bytes: Vec<_> = saved.encode_utf16().flat_map(order).collect();
+            let marked = format!("\u{feff}{saved}");
+            let bytes: Vec<_> = marked.encode_utf16().flat_map(order).collect();
             assert_eq!(Design::read(&bytes), expected, "{saved}");
         }
     }

@@ -26,9 +26,19 @@ fn every_encoding_and_line_ending_gives_the_same_text() {
             random.pick(&["", "\u{feff}"]),
             text.replace('\n', ending)
         );
-        let wide = [u16::to_le_bytes, u16::to_be_bytes]
+        let wide: [Vec<u8>; 2] = [u16::to_le_bytes, u16::to_be_bytes]
             .map(|unit| saved.encode_utf16().flat_map(unit).collect());
-        for bytes in wide.into_iter().chain([saved.into_bytes()]) {
+        let is_marked = saved.starts_with('\u{feff}');
+        let mut readable = vec![saved.into_bytes()];
+        for bytes in wide {
+            if is_marked {
+                readable.push(bytes);
+            } else {
+                assert!(decode(&bytes).is_err());
+                assert!(lines(&bytes[..]).any(|line| line.is_err()));
+            }
+        }
+        for bytes in readable {
             assert_eq!(decode(&bytes).as_ref(), Ok(&text));
             let streamed: Vec<_> = lines(BufReader::with_capacity(3, &bytes[..]))
                 .map(Result::unwrap)
@@ -44,6 +54,8 @@ fn other_encodings_are_refused_with_the_line() {
         (&b"ab\nZo\xeb\n"[..], 2),
         (b"\xff\xfe\0\0a\0\0\0", 1),
         (b"\xff\xfe\n\0a", 2),
+        (b"a\0b\0", 1),
+        (b"a\rb\r\xeb", 3),
         (b"\xfe\xff\xd8\0\0a", 1),
     ] {
         assert_eq!(decode(bytes), Err(TextError { line }));

@@ -6,6 +6,7 @@ use faultline_course::format::text::decode;
 use faultline_course::goal::{Goal, Kind};
 use faultline_course::{Address, Course, MAX_CODE_BYTES, Run, SavedRun, link_in};
 use faultline_storage::backup::Backup;
+use html_escape::decode_html_entities;
 
 use super::{designs, links};
 use crate::program;
@@ -131,10 +132,10 @@ impl Reader<'_> {
                 }]),
             };
         } else if is_markup {
-            let text = text.replace("&nbsp;", " ").replace("&amp;", "&");
             // Links are deduplicated per table row, because different students' rows may have equal
             // links.
-            let links = text.split("<tr").flat_map(|row| self.links_in(row));
+            let rows: Vec<_> = text.split("<tr").map(decode_html_entities).collect();
+            let links = rows.iter().flat_map(|row| self.links_in(row));
             return self.hand_ins_for_links(name, links.zip(1..), links_max);
         } else if text.trim_start().starts_with('{') {
             return Ok(self

@@ -192,12 +192,17 @@ fn a_students_best_attempt_at_each_goal_counts_once() {
         "in/bob_2_9_links.txt",
         format!("{winning_link}\n{winning_link}"),
     );
+    scratch.write(
+        "in/cy_3_text.html",
+        format!("<p>&quot;{winning_link}&#160;{tuning_link}&quot;</p>"),
+    );
     crate::gradebook::check_marks(
         &scratch,
         "01-leader in --goal split,patience",
         &[
             ("ann", Some(100.0), "Solved 2 of 2 goals."),
             ("bob", Some(50.0), "No attempt was handed in."),
+            ("cy", Some(100.0), "Solved 2 of 2 goals."),
         ],
     );
 }

@@ -54,9 +54,7 @@ pub fn in_manifest(
     serde_json::to_vec_pretty(&fields)
 }
 
+/// A text as HTML content, or as an attribute's value in double quotation marks.
 pub fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('"', "&quot;")
+    html_escape::encode_double_quoted_attribute(text).into_owned()
 }

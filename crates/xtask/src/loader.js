@@ -63,7 +63,7 @@ async function decompress(response) {
   const blocks = [];
   // Each read decodes one slice. A whole file at once would freeze a phone for 200 ms.
   for (let block; (block = (await reader.read()).value); await nextTask()) blocks.push(block);
-  return new Blob(blocks).arrayBuffer();
+  return new Blob(/** @type {BlobPart[]} */ (blocks)).arrayBuffer();
 }
 
 /** @returns {TransformStream<Uint8Array, Uint8Array>} */

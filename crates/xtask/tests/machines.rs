@@ -81,10 +81,9 @@ fn rustup_is_asked_for_the_target_where_it_may_install() {
         "rustup",
         &format!("echo \"$*\" >> '{}'", rustup_log.display()),
     );
-    // rustup does not add the target. xtask then tries the distribution's compiler, as a user who
-    // may not install it.
-    let machine = machine.with("id", "echo 1000");
-    machine.failure(&["wasm", "check"], false);
+    // rustup does not add the target, and there is no micromamba for conda-forge's compiler.
+    let text = machine.failure(&["wasm", "check"], false);
+    assert!(text.contains("put micromamba on PATH"), "{text}");
     assert!(!rustup_log.exists());
     machine.failure(&["wasm", "check"], true);
     let rustup_log = fs::read_to_string(rustup_log).unwrap();

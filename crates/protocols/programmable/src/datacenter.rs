@@ -34,7 +34,7 @@ use faultline_view::{Label, View};
 use litemap::LiteMap;
 
 use attempt::{Attempt, Overflow, Shortfall, Tally, increment};
-pub use checkers::{CHECKERS, RULES};
+pub use checkers::CHECKERS;
 use process::{
     CONNECTIONS, Line, MachineCommand, Message, Node, Role, Route, Settings, Shard, USERS,
 };

@@ -36,7 +36,7 @@ pub mod live;
 pub mod theory;
 
 pub use catalogue::{find, module_name, registry};
-pub use checkers::{checkers, rule};
+pub use checkers::checkers;
 pub use faultline_consensus::{canary, kv, raft, transactions};
 pub use faultline_load::{breaker, rate_limit, registry, rpc, service, stampede};
 #[doc(hidden)]

@@ -1,8 +1,8 @@
 //! The place in a failed run at which the page's *Show me* button opens it.
 
 use faultline_curriculum::suite::Failure;
-use faultline_evidence::{Breach, Call, StageView};
 use faultline_systems::Lab;
+use faultline_systems::checker::{Call, StageView, Violation};
 use faultline_systems::commands::Names;
 use serde::{Deserialize, Serialize};
 
@@ -43,10 +43,10 @@ pub struct Finding {
 }
 
 impl Evidence {
-    pub(crate) fn new(breach: &Breach, names: Names, until: u64) -> Self {
-        let clue = &breach.clue;
+    pub(crate) fn new(violation: &Violation, names: Names, until: u64) -> Self {
+        let clue = &violation.clue;
         Self {
-            at: clue.at.or(breach.at).map_or(until, |at| at.as_nanos()),
+            at: clue.at.or(violation.at).map_or(until, |at| at.as_nanos()),
             until,
             node: clue.node.map(|node| names.of(node).to_string()),
             message: clue.message.map(|id| names.message(id)),
@@ -59,16 +59,17 @@ impl Evidence {
     }
 }
 
-/// Adds the message that a breach's node was handling, if the node made only one call at that time.
-pub(crate) fn with_message(breach: Breach, lab: &Lab) -> Breach {
-    let (Some(at), Some(node), None) = (breach.at, breach.clue.node, breach.clue.at) else {
-        return breach;
+/// Adds the message that a violation's node was handling, if the node made only one call at that time.
+pub(crate) fn with_message(violation: Violation, lab: &Lab) -> Violation {
+    let (Some(at), Some(node), None) = (violation.at, violation.clue.node, violation.clue.at)
+    else {
+        return violation;
     };
     let mut calls = Call::triggers(lab, at)
         .filter_map(Call::of)
         .filter(|call| call.node == node);
     match (calls.next(), calls.next()) {
-        (Some(call), None) => breach.in_call(call),
-        _ => breach,
+        (Some(call), None) => violation.in_call(call),
+        _ => violation,
     }
 }

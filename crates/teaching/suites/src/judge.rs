@@ -2,11 +2,11 @@
 
 use faultline_curriculum::suite::{Failure, Kind, Requirement, Suite, Verdict};
 use faultline_curriculum::{Readings, fragment};
-use faultline_evidence::Breach;
 use faultline_run::explore::{inject_random_faults, is_driven};
 use faultline_run::slip::with_stop;
 use faultline_run::{ErrorCause, ProgramError, Runner, TimedCommand};
 use faultline_sim::Time;
+use faultline_systems::checker::Violation;
 use faultline_systems::commands::Names;
 use faultline_systems::text::grouped;
 use faultline_systems::{Lab, find, hosted};
@@ -137,26 +137,26 @@ impl Subject {
         let names = Names(&names);
         let mut findings: Vec<_> = match result {
             Err((error, cause)) => {
-                let mut breach = Breach::new(with_stop(&error.message))
+                let mut violation = Violation::new(with_stop(&error.message))
                     .on_line(Some(error.line).filter(|line| *line > 0));
-                breach.is_undecided = cause == ErrorCause::Engine;
+                violation.is_undecided = cause == ErrorCause::Engine;
                 // Finding where an error occurred means repeating the run. Skip that if the run hit
                 // a resource limit, because it would be too slow, unless it was only the step limit
                 // of a single call.
                 let is_quick = !is_exhausted || cause == ErrorCause::CallSteps;
                 let mut has_advice = error.has_advice;
-                if has_started && is_quick && !breach.is_undecided {
-                    (breach, has_advice) = self.locate(runner, case, breach, &error);
+                if has_started && is_quick && !violation.is_undecided {
+                    (violation, has_advice) = self.locate(runner, case, violation, &error);
                 }
                 let expected = "The program runs without errors.";
-                let mut finding = self.finding(case, Kind::Error, expected, breach, names);
+                let mut finding = self.finding(case, Kind::Error, expected, violation, names);
                 finding.failure.traceback = error.traceback;
                 finding.failure.has_advice = has_advice;
                 vec![finding]
             }
             Ok(()) => (violations.into_iter())
-                .map(|(violated, breach)| {
-                    self.finding(case, violated.kind, &violated.text, breach, names)
+                .map(|(violated, violation)| {
+                    self.finding(case, violated.kind, &violated.text, violation, names)
                 })
                 .collect(),
         };
@@ -183,7 +183,7 @@ impl Subject {
     }
 
     /// The violations that the rest of an unfinished run could not undo.
-    fn final_violations(&self, scenario: &str, lab: &Lab) -> Vec<(&Requirement, Breach)> {
+    fn final_violations(&self, scenario: &str, lab: &Lab) -> Vec<(&Requirement, Violation)> {
         let readings = Readings::of(lab);
         let requirements = self.suite.requirements.iter();
         requirements
@@ -203,22 +203,22 @@ impl Subject {
         &self,
         runner: &dyn Runner,
         case: &Case,
-        mut breach: Breach,
+        mut violation: Violation,
         error: &ProgramError,
-    ) -> (Breach, bool) {
+    ) -> (Violation, bool) {
         let request = case.request(&self.suite, &self.code);
         let until = Time::from_nanos(case.until);
         let done = runner.run(&request, self.suite.steps, &mut |lab| {
-            breach = occasion::locate(breach.clone(), error, lab, until, EVENTS_MAX);
+            violation = occasion::locate(violation.clone(), error, lab, until, EVENTS_MAX);
         });
         // Prefer the repeated run's error message. The engine tests any advice in a message by
         // rerunning the request, and only this second request includes the random faults.
         if let Some(again) = done.err().filter(|again| again.line == error.line) {
             let [old, new] = [error, &again].map(|error| with_stop(&error.message));
-            breach.found = breach.found.replacen(&old, &new, 1);
-            return (breach, again.has_advice);
+            violation.found = violation.found.replacen(&old, &new, 1);
+            return (violation, again.has_advice);
         }
-        (breach, error.has_advice)
+        (violation, error.has_advice)
     }
 
     fn finding(
@@ -226,7 +226,7 @@ impl Subject {
         case: &Case,
         kind: Kind,
         expected: &str,
-        violation: Breach,
+        violation: Violation,
         names: Names,
     ) -> Finding {
         let evidence = Evidence::new(&violation, names, case.until);

@@ -28,6 +28,6 @@ mod timeline;
 pub use case::Case;
 pub use evidence::{Evidence, Finding};
 pub use exploration::{Exploration, ExplorationError, is_exploration};
-pub use faultline_evidence::StageView;
+pub use faultline_systems::checker::StageView;
 pub use retest::{RetestError, retest};
 pub use testing::Testing;

@@ -2,10 +2,10 @@
 
 use faultline_curriculum::suite::{Kind, Requirement};
 use faultline_curriculum::{Check, Found, Readings};
-use faultline_evidence::{Breach, Call, StageView};
 use faultline_sim::Time;
+use faultline_systems::checker::{Call, StageView, Violation};
 use faultline_systems::commands::Names;
-use faultline_systems::{Lab, PropertyState, hosted, number, rule};
+use faultline_systems::{Lab, PropertyState, checkers, hosted, number};
 
 use crate::evidence::with_message;
 
@@ -14,7 +14,7 @@ pub(crate) fn check(
     lab: &Lab,
     readings: &Readings,
     protocol: Option<&mut hosted::Judge>,
-) -> Result<(), Breach> {
+) -> Result<(), Violation> {
     let Requirement {
         checker,
         metric,
@@ -22,14 +22,14 @@ pub(crate) fn check(
         ..
     } = requirement;
     if let Some(judge) = protocol.filter(|_| !checker.is_empty()) {
-        return judge.examine(checker, number::read(&value.0));
+        return judge.check(checker, number::read(&value.0));
     }
     if !checker.is_empty() {
-        let known = rule(lab.info().name, checker);
-        let missing = || Breach::undecided(format!("There is no checker named {checker}."));
+        let known = checkers(lab.info().name).find(|known| known.name == checker);
+        let missing = || Violation::undecided(format!("There is no checker named {checker}."));
         let limit = number::read(&value.0).unwrap_or_default();
         return (known.ok_or_else(missing)?.check)(lab, limit)
-            .map_err(|breach| with_message(breach, lab));
+            .map_err(|violation| with_message(violation, lab));
     }
     let comparison = Check {
         metric: metric.clone(),
@@ -40,25 +40,25 @@ pub(crate) fn check(
     if readings.holds(&comparison) {
         return Ok(());
     }
-    let mut violation = Breach::new(describe_value(requirement, readings.find(metric)));
+    let mut violation = Violation::new(describe_value(requirement, readings.find(metric)));
     violation.is_undecided = requirement.kind != Kind::Efficiency
         && !metric.starts_with("property.")
         && readings.find("undecided") == Some(Found::Number(1.0));
     Err(locate(violation, lab, metric))
 }
 
-/// Attaches a place to a breach of `metric`: the step that violated a property, or the node that
+/// Attaches a place to a violation of `metric`: the step that violated a property, or the node that
 /// owns a variable. Any other metric covers the whole run, so it gets the results view.
-fn locate(breach: Breach, lab: &Lab, metric: &str) -> Breach {
+fn locate(violation: Violation, lab: &Lab, metric: &str) -> Violation {
     if let Some((node, _)) = metric
         .strip_prefix("state.")
         .and_then(|rest| rest.split_once(':'))
     {
-        return breach.on_node(Names(&lab.node_names()).node(node).ok());
+        return violation.on_node(Names(&lab.node_names()).node(node).ok());
     }
     let property = metric.strip_prefix("property.");
     let Some(at) = property.and_then(|name| violated_at(lab, name)) else {
-        return breach.in_view(StageView::Results);
+        return violation.in_view(StageView::Results);
     };
     // A client only observes the violation. If the call was a client's, blame the server that sent
     // the message that it was handling.
@@ -73,8 +73,8 @@ fn locate(breach: Breach, lab: &Lab, metric: &str) -> Breach {
             Some(Call { node, ..call })
         });
     match calls.last() {
-        Some(call) => breach.in_call(call),
-        None => breach.at(at),
+        Some(call) => violation.in_call(call),
+        None => violation.at(at),
     }
 }
 

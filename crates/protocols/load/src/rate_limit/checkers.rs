@@ -3,15 +3,15 @@
 //! The bounds follow from the parameters `capacity` and `refill`. They admit a token bucket, a
 //! sliding log and a sliding window counter, and are measured at the server.
 
-use faultline_evidence::{Breach, Call, StageView, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::whole_trace;
+use faultline_runtime::checker::{Call, Checker, StageView, Violation, whole_trace};
 use faultline_sim::{Entry, Kind, MessageId, NodeId, Span, Time};
 
 use super::RateLimit;
 use super::process::SERVER;
 
-checkers![
+/// The checkers that test suites can name.
+pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "rate-limit",
         help: "In any t seconds, at most capacity + refill × t + `value` of a user's requests pass.",
@@ -61,7 +61,7 @@ struct User {
     requests: Vec<Decision>,
 }
 
-fn users(lab: &Lab) -> Result<Vec<User>, Breach> {
+fn users(lab: &Lab) -> Result<Vec<User>, Violation> {
     let run = lab.scene::<RateLimit>();
     let trace = whole_trace(lab)?;
     let user = |client: NodeId| {
@@ -84,15 +84,18 @@ fn users(lab: &Lab) -> Result<Vec<User>, Breach> {
 }
 
 /// The violation that shows first among all users.
-fn earliest_violation(lab: &Lab, check: impl Fn(&User) -> Option<Breach>) -> Result<(), Breach> {
+fn earliest_violation(
+    lab: &Lab,
+    check: impl Fn(&User) -> Option<Violation>,
+) -> Result<(), Violation> {
     let users = users(lab)?;
     let violations = users.iter().filter_map(check);
     violations
-        .min_by_key(|breach| breach.at)
+        .min_by_key(|violation| violation.at)
         .map_or(Ok(()), Err)
 }
 
-fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Breach> {
+fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Violation> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let allowed = |from: Time, to: Time| {
         let earned = quota.per_s * to.since(from).as_secs_f64();
@@ -124,11 +127,11 @@ fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Breach> {
         let message = format!(
             "{count} requests from {user} passed {when}. No more than {limit} may pass in that time."
         );
-        Some(Breach::new(message).in_call(calls[last]))
+        Some(Violation::new(message).in_call(calls[last]))
     })
 }
 
-fn burst_limit(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn burst_limit(lab: &Lab, _: f64) -> Result<(), Violation> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let mut too_large = Vec::new();
     for User { name, requests } in users(lab)? {
@@ -152,7 +155,7 @@ fn burst_limit(lab: &Lab, _: f64) -> Result<(), Breach> {
                 // allowance.
                 too_large.push((
                     extra,
-                    Breach::new(message)
+                    Violation::new(message)
                         .at(burst[sent - 1].at)
                         .in_call(first.call()),
                 ));
@@ -165,11 +168,11 @@ fn burst_limit(lab: &Lab, _: f64) -> Result<(), Breach> {
         .filter(|(extra, _)| is_systematic || *extra > 1);
     let violations = conclusive.map(|(_, violation)| violation);
     violations
-        .min_by_key(|breach| breach.at)
+        .min_by_key(|violation| violation.at)
         .map_or(Ok(()), Err)
 }
 
-fn fair_share(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn fair_share(lab: &Lab, _: f64) -> Result<(), Violation> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let period = quota.window() * 2;
     earliest_violation(lab, |User { name, requests }| {
@@ -191,12 +194,12 @@ fn fair_share(lab: &Lab, _: f64) -> Result<(), Breach> {
             let at = seconds(request.at);
             let message =
                 format!("At {at}, a request from {name} was rejected, although {history}.");
-            Some(Breach::new(message).in_call(request.call()))
+            Some(Violation::new(message).in_call(request.call()))
         })
     })
 }
 
-fn sustained_rate(lab: &Lab, min_per_s: f64) -> Result<(), Breach> {
+fn sustained_rate(lab: &Lab, min_per_s: f64) -> Result<(), Violation> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let window = quota.window().as_secs_f64();
     earliest_violation(lab, |User { name, requests }| {
@@ -210,7 +213,7 @@ fn sustained_rate(lab: &Lab, min_per_s: f64) -> Result<(), Breach> {
         let is_starved = (passed as f64) < min_per_s * (span - window);
         (is_steady && sent as f64 > quota.per_s * span && is_starved).then(|| {
             let rate = passed as f64 / span;
-            Breach::new(format!(
+            Violation::new(format!(
                 "The user {name} sent {sent} requests in {span:.1} s, and only {passed} passed, \
                  which is {rate:.1} per second."
             ))

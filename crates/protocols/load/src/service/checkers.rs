@@ -1,15 +1,15 @@
 //! Checkers for test suites of a balancing policy. Latencies are measured at the load balancer.
 
-use faultline_evidence::{Breach, Call, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{field, whole_trace};
+use faultline_runtime::checker::{Call, Checker, Violation, field, whole_trace};
 use faultline_runtime::text::{grouped, pluralise};
 use faultline_sim::{Kind, MessageId, NodeId, Span, Time};
 
 use super::Service;
 use super::process::{BALANCER, CLIENT};
 
-checkers![
+/// The checkers that test suites can name.
+pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "none-rejected",
         help: "The load balancer rejects no request.",
@@ -43,7 +43,7 @@ impl Forwarded {
     }
 }
 
-fn forwarded(lab: &Lab) -> Result<Vec<Forwarded>, Breach> {
+fn forwarded(lab: &Lab) -> Result<Vec<Forwarded>, Violation> {
     let timeout = lab.scene::<Service>().config().timeout;
     let mut requests: Vec<Forwarded> = Vec::new();
     let trace = whole_trace(lab)?.into_iter();
@@ -70,7 +70,7 @@ fn forwarded(lab: &Lab) -> Result<Vec<Forwarded>, Breach> {
     Ok(requests)
 }
 
-fn none_rejected(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn none_rejected(lab: &Lab, _: f64) -> Result<(), Violation> {
     let mut trace = whole_trace(lab)?.into_iter();
     let rejection = trace.find(|entry| {
         let is_503 = entry
@@ -89,10 +89,10 @@ fn none_rejected(lab: &Lab, _: f64) -> Result<(), Breach> {
          A request is rejected when pick returns None.",
         first.at.as_secs_f64()
     );
-    Err(Breach::new(message).in_call(first))
+    Err(Violation::new(message).in_call(first))
 }
 
-fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Violation> {
     let requests = forwarded(lab)?;
     let timeout = lab.scene::<Service>().config().timeout;
     let mut late = requests
@@ -106,10 +106,10 @@ fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Breach> {
     let choice = describe_choice(lab, &requests, first);
     let message =
         format!("{count} of {total} requests timed out. Your policy sent the first {choice}");
-    Err(Breach::new(message).in_call(Call::sending(first.id, first.sent)))
+    Err(Violation::new(message).in_call(Call::sending(first.id, first.sent)))
 }
 
-fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Breach> {
+fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Violation> {
     let requests = forwarded(lab)?;
     let mut by_latency: Vec<&Forwarded> = requests.iter().collect();
     by_latency.sort_by_key(|forwarded| forwarded.latency());
@@ -122,7 +122,7 @@ fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Breach> {
         grouped(p95.latency().as_millis_f64() as u64),
         describe_choice(lab, &requests, p95)
     );
-    Err(Breach::new(message).in_call(Call::sending(p95.id, p95.sent)))
+    Err(Violation::new(message).in_call(Call::sending(p95.id, p95.sent)))
 }
 
 /// Describes where a request was sent, and the best alternative at that moment. The text completes

@@ -2,8 +2,8 @@
 
 mod history;
 
-use faultline_evidence::{Breach, Call, checkers};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{Call, Checker, Violation};
 use faultline_runtime::text::{excerpt, listed};
 use faultline_sim::{NodeId, Time};
 
@@ -11,7 +11,8 @@ use super::judge::QUORUM;
 use super::process::{CLIENT, MACHINES, name};
 use history::{Operation, Outcome, Request, RequestKind, operations};
 
-checkers![
+/// The checkers that test suites can name.
+pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "write-quorum",
         help: "A write returns True only if two replicas have stored it.",
@@ -44,7 +45,7 @@ checkers![
     },
 ];
 
-fn write_quorum(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn write_quorum(lab: &Lab, _: f64) -> Result<(), Violation> {
     let operations = operations(lab)?;
     for write in operations
         .iter()
@@ -68,7 +69,7 @@ fn write_quorum(lab: &Lab, _: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-fn read_quorum(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn read_quorum(lab: &Lab, _: f64) -> Result<(), Violation> {
     for read in &operations(lab)? {
         let replied: Vec<_> = read.replies().iter().map(|reply| reply.replica).collect();
         if let Outcome::Found(value) = &read.outcome
@@ -87,7 +88,7 @@ fn read_quorum(lab: &Lab, _: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Violation> {
     let operations = operations(lab)?;
     for (index, read) in operations.iter().enumerate() {
         let earlier = &operations[..index];
@@ -131,7 +132,7 @@ fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Breach> {
 
 /// Checks that a successful write is not undone. A failed write may take effect late, but only
 /// once.
-fn lasting_writes(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn lasting_writes(lab: &Lab, _: f64) -> Result<(), Violation> {
     let operations = operations(lab)?;
     for (index, read) in operations.iter().enumerate() {
         let (Outcome::Found(value), Some(write)) =
@@ -161,10 +162,10 @@ fn lasting_writes(lab: &Lab, _: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-fn available(lab: &Lab, limit_s: f64) -> Result<(), Breach> {
+fn available(lab: &Lab, limit_s: f64) -> Result<(), Violation> {
     let operations = operations(lab)?;
     if operations.is_empty() {
-        return Err(Breach::new(
+        return Err(Violation::new(
             "The client made no requests. End your program with survive(write_quorum, read_quorum).",
         ));
     }
@@ -208,7 +209,7 @@ fn available(lab: &Lab, limit_s: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-fn read_repair(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn read_repair(lab: &Lab, _: f64) -> Result<(), Violation> {
     let operations = operations(lab)?;
     let is_answered = |operation: &&Operation| matches!(operation.outcome, Outcome::Found(_));
     for read in operations.iter().filter(is_answered) {
@@ -270,7 +271,12 @@ fn last_stored<'a>(operations: &'a [Operation], key: &str) -> Option<&'a Operati
     all.rfind(|write| write.key == key && write.outcome == Outcome::Stored)
 }
 
-fn violation(lab: &Lab, operation: &Operation, message: &str, request: Option<&Request>) -> Breach {
+fn violation(
+    lab: &Lab,
+    operation: &Operation,
+    message: &str,
+    request: Option<&Request>,
+) -> Violation {
     let line = request.and_then(|request| request.line(lab));
     let call = Call {
         at: operation.ended,
@@ -279,7 +285,9 @@ fn violation(lab: &Lab, operation: &Operation, message: &str, request: Option<&R
             .or(operation.requests.last())
             .map(|request| request.id),
     };
-    Breach::new(message.trim_end()).in_call(call).on_line(line)
+    Violation::new(message.trim_end())
+        .in_call(call)
+        .on_line(line)
 }
 
 /// The start of a sentence about an operation, such as "At 3.2 s, the read of test_key_1".

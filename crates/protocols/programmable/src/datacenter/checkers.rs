@@ -2,7 +2,7 @@
 
 mod capacity;
 
-use faultline_evidence::{Breach, StageView, checkers};
+use faultline_runtime::checker::{Checker, StageView, Violation};
 use faultline_runtime::text::{grouped, listed, pluralise};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::NodeId;
@@ -11,7 +11,8 @@ use super::program::Kind;
 use super::users::{HOT_USER, User};
 use super::{DataCenter, price};
 
-checkers![
+/// The checkers that test suites can name.
+pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "keeps-up",
         help: "The design survives its last simulation, or most of 11 repeats with other traffic. \
@@ -88,14 +89,14 @@ fn workers_of(run: &Run, user: User) -> impl Iterator<Item = NodeId> {
 }
 
 /// A violation that shows when the last simulation ends.
-fn violation_at_end(run: &Run, message: String) -> Breach {
-    Breach {
+fn violation_at_end(run: &Run, message: String) -> Violation {
+    Violation {
         at: run.system.attempts.last().and_then(|attempt| attempt.ended),
-        ..Breach::new(message).in_view(StageView::Cluster)
+        ..Violation::new(message).in_view(StageView::Cluster)
     }
 }
 
-fn rate(lab: &Lab, min_rate: f64) -> Result<(), Breach> {
+fn rate(lab: &Lab, min_rate: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     let rates = run.system.attempts.iter().map(|attempt| attempt.rate);
     match rates.reduce(f64::max) {
@@ -110,7 +111,7 @@ fn rate(lab: &Lab, min_rate: f64) -> Result<(), Breach> {
     }
 }
 
-fn budget(lab: &Lab, max_cost: f64) -> Result<(), Breach> {
+fn budget(lab: &Lab, max_cost: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     let cost = run.system.cost() * 1_000;
     if cost as f64 <= max_cost {
@@ -159,7 +160,7 @@ fn without_replica(run: &Run, user: User) -> Option<(NodeId, NodeId, NodeId)> {
     })
 }
 
-fn complete(lab: &Lab, min_percent: f64) -> Result<(), Breach> {
+fn complete(lab: &Lab, min_percent: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     let system = &run.system;
     let percent = run.system.tally.complete_percent();
@@ -210,7 +211,7 @@ fn complete(lab: &Lab, min_percent: f64) -> Result<(), Breach> {
         .on_line(line))
 }
 
-fn replicated(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn replicated(lab: &Lab, _: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     let Some((user, acknowledged)) = missing_copies(run, 2) else {
         return Ok(());
@@ -234,7 +235,7 @@ fn replicated(lab: &Lab, _: f64) -> Result<(), Breach> {
     })
 }
 
-fn fails_over(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn fails_over(lab: &Lab, _: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     let Some((at, id, user)) = run.system.tally.stranded else {
         return Ok(());
@@ -247,13 +248,13 @@ fn fails_over(lab: &Lab, _: f64) -> Result<(), Breach> {
     let seconds = at.as_secs_f64();
     let message =
         format!("At {seconds:.1} s, {worker} gave up on {user}'s update, because {reason}.");
-    Err(Breach::new(message)
+    Err(Violation::new(message)
         .at(at)
         .on_node(id)
         .on_line(lab.line_of(&worker)))
 }
 
-fn shards(lab: &Lab, min_shards: f64) -> Result<(), Breach> {
+fn shards(lab: &Lab, min_shards: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     let workers = run.system.tally.received.keys().map(|(worker, _)| *worker);
     let mut used: Vec<_> = workers.map(|id| run.system.machine(id).shard()).collect();
@@ -270,7 +271,7 @@ fn shards(lab: &Lab, min_shards: f64) -> Result<(), Breach> {
     Err(violation_at_end(run, message))
 }
 
-fn hot_key_alone(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn hot_key_alone(lab: &Lab, _: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     for id in workers_of(run, HOT_USER) {
         let pairs = run.system.tally.received.keys();

@@ -1,9 +1,8 @@
-//! Links a failed check (a `Breach`) to the handler call in which a node received or answered a
+//! Links a failed check (a `Violation`) to the handler call in which a node received or answered a
 //! client's request.
 
-use faultline_evidence::{Breach, Call};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::field;
+use faultline_runtime::checker::{Call, Violation, field};
 use faultline_sim::{Entry, Kind};
 
 use super::history::{Request, seconds};
@@ -42,17 +41,17 @@ fn response(lab: &Lab, request: &Request) -> Option<Call> {
 }
 
 /// Points at the call that answered a request, or else at the one that received it, and says so.
-pub fn at_request(breach: Breach, lab: &Lab, request: &Request) -> Breach {
+pub fn at_request(violation: Violation, lab: &Lab, request: &Request) -> Violation {
     let answered = response(lab, request).map(|call| (call, "answered"));
     let Some((call, verb)) = answered.or_else(|| Some((receipt(lab, request)?, "received"))) else {
-        return breach.on_node(request.node);
+        return violation.on_node(request.node);
     };
     let names = lab.node_names();
     let node = &names[call.node.index()];
     let client = &names[request.client.index()];
     let kind = request.body.kind();
     let at = seconds(call.at);
-    breach
+    violation
         .in_call(call)
         .and(&format!("{node} {verb} {client}'s {kind} request at {at}."))
 }

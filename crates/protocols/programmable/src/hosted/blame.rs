@@ -2,8 +2,8 @@
 
 use std::iter::successors;
 
-use faultline_evidence::{Breach, Call};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{Call, Violation};
 use faultline_sim::{Entry, EntryId, Kind, NodeId, Time};
 
 use super::Hosted;
@@ -47,7 +47,7 @@ pub fn trigger(lab: &Lab, at: Time, node: Option<NodeId>) -> Option<&Entry> {
 /// Blames a failed check on the handler call that `trigger` began. If that call ran on a node whose
 /// class the learner cannot replace, this follows the causes back to a message sent by the
 /// learner's code, and blames the call that sent it.
-pub fn at_trigger(breach: Breach, lab: &Lab, trigger: &Entry) -> Breach {
+pub fn at_trigger(violation: Violation, lab: &Lab, trigger: &Entry) -> Violation {
     let entry = |id: EntryId| lab.entries(id.0, 1).find(|entry| entry.id == id);
     let mut causes = successors(Some(trigger), |effect| entry(effect.cause?));
     let origin = causes.find(|cause| {
@@ -55,13 +55,13 @@ pub fn at_trigger(breach: Breach, lab: &Lab, trigger: &Entry) -> Breach {
             && (cause.id == trigger.id || matches!(cause.kind, Kind::Sent { .. }))
     });
     let Some((origin, call)) = origin.and_then(|origin| Some((origin, Call::of(origin)?))) else {
-        return breach;
+        return violation;
     };
     let (Kind::Sent { to, .. }, Some(payload)) = (&origin.kind, &origin.payload) else {
-        return breach.in_call(call);
+        return violation.in_call(call);
     };
     let run = lab.scene::<Hosted>();
-    breach.in_call(call).and(&format!(
+    violation.in_call(call).and(&format!(
         "This goes back to the {} that {} sent to {} at {}.",
         quoted(&payload.label()),
         run.name(call.node),
@@ -71,28 +71,28 @@ pub fn at_trigger(breach: Breach, lab: &Lab, trigger: &Entry) -> Breach {
 }
 
 /// Points at the call that a violation names as its cause.
-pub fn at_cause(mut breach: Breach, lab: &Lab, cause: &Cause) -> Breach {
-    breach = match trigger(lab, cause.at, Some(cause.node)) {
-        Some(trigger) => at_trigger(breach, lab, trigger),
-        None => breach.in_call(Call {
+pub fn at_cause(mut violation: Violation, lab: &Lab, cause: &Cause) -> Violation {
+    violation = match trigger(lab, cause.at, Some(cause.node)) {
+        Some(trigger) => at_trigger(violation, lab, trigger),
+        None => violation.in_call(Call {
             at: cause.at,
             node: cause.node,
             message: None,
         }),
     };
     match &cause.variable {
-        Some(variable) => breach.suspecting(variable),
-        None => breach,
+        Some(variable) => violation.suspecting(variable),
+        None => violation,
     }
 }
 
 /// Points at the call that received what one node sent to another at a time.
 pub fn at_receipt(
-    breach: Breach,
+    violation: Violation,
     lab: &Lab,
     [sender, receiver]: [NodeId; 2],
     sent: Time,
-) -> Breach {
+) -> Violation {
     let mut entries = lab.entries(0, usize::MAX);
     let request = entries.find_map(|entry| match entry.kind {
         Kind::Sent { id, to, .. } if (id.from, to, entry.time) == (sender, receiver, sent) => {
@@ -104,9 +104,9 @@ pub fn at_receipt(
         .find(|entry| matches!(entry.kind, Kind::Delivered { id, .. } if Some(id) == request));
     let name = lab.scene::<Hosted>().name(receiver);
     match delivery.and_then(Call::of) {
-        Some(call) => breach
+        Some(call) => violation
             .in_call(call)
             .and(&format!("{name} received it at {}.", seconds(call.at))),
-        None => breach.on_node(receiver),
+        None => violation.on_node(receiver),
     }
 }

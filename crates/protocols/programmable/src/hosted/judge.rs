@@ -1,7 +1,6 @@
 //! Evaluates a protocol's invariants, liveness properties and checkers for a test suite.
 
-use faultline_evidence::{Breach, Call, StageView, activity};
-use faultline_runtime::checker::Violation;
+use faultline_runtime::checker::{Call, StageView, Violation, activity};
 use faultline_runtime::code::Datum;
 use faultline_runtime::commands::Names;
 use faultline_runtime::{Lab, PropertyState};
@@ -45,22 +44,19 @@ impl<'a> Judge<'a> {
     ///
     /// # Errors
     ///
-    /// A violation with its time; undecided if there is no such function.
+    /// A violation, which points at the node and the call that caused it; undecided if there is no
+    /// such function.
     pub fn check(&mut self, name: &str, limit: Option<f64>) -> Result<(), Violation> {
-        self.examine(name, limit).map_err(Into::into)
-    }
-
-    /// Like [`check`](Self::check), but a failure also points at the node and the call that caused
-    /// it.
-    #[doc(hidden)]
-    pub fn examine(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
-        self.evaluate(name, limit).map_err(|breach| {
-            let node = breach.clue.node.or_else(|| blame::only_suspect(self.lab));
-            breach.on_node(node).in_view(StageView::Cluster)
+        self.evaluate(name, limit).map_err(|violation| {
+            let node = violation
+                .clue
+                .node
+                .or_else(|| blame::only_suspect(self.lab));
+            violation.on_node(node).in_view(StageView::Cluster)
         })
     }
 
-    fn evaluate(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
+    fn evaluate(&mut self, name: &str, limit: Option<f64>) -> Result<(), Violation> {
         let mut liveness = self.observer.liveness.iter();
         if let Some(property) = liveness.find(|property| property.declared.name == name) {
             return self.check_deadline(property, limit.map_or(property.within, span));
@@ -70,10 +66,10 @@ impl<'a> Judge<'a> {
             .find(|property| property.name == name)
             .map(|property| property.state)
         {
-            Some(PropertyState::Violated { at }) => Err(self.invariant_breach(name, at)),
+            Some(PropertyState::Violated { at }) => Err(self.invariant_violation(name, at)),
             // The run itself saw no violation, but the judge's own final sample may have found one.
             Some(_) => match self.observer.violation(name) {
-                Some(reason) => Err(timed_breach(reason, self.lab.now())),
+                Some(reason) => Err(timed_violation(reason, self.lab.now())),
                 None => Ok(()),
             },
             None => self.run_checker(name, limit),
@@ -81,10 +77,10 @@ impl<'a> Judge<'a> {
     }
 
     /// Blames the step that violated an invariant.
-    fn invariant_breach(&self, invariant: &str, at: Time) -> Breach {
+    fn invariant_violation(&self, invariant: &str, at: Time) -> Violation {
         let reason = self.observer.violation(invariant).unwrap_or_default();
         if let Some(cause) = self.observer.cause_of(invariant) {
-            return blame::at_cause(timed_breach(reason, at), self.lab, cause);
+            return blame::at_cause(timed_violation(reason, at), self.lab, cause);
         }
         let next = self.observer.entry_after(invariant);
         let trigger = Call::triggers(self.lab, at)
@@ -93,22 +89,22 @@ impl<'a> Judge<'a> {
         // If invariants are only sampled at intervals, any step since the previous sample may be at
         // fault, so blame none.
         let Some(trigger) = trigger.filter(|_| self.observer.settings.interval.is_none()) else {
-            return timed_breach(reason, at);
+            return timed_violation(reason, at);
         };
         let is_learners = trigger
             .node
             .is_some_and(|node| blame::is_replaceable(self.lab, node));
-        let breach = match activity(trigger, Names(&self.lab.node_names())).filter(|_| is_learners)
-        {
-            Some(activity) => {
-                Breach::new(format!("{reason} {activity} at {}.", seconds(at))).at(at)
-            }
-            None => timed_breach(reason, at),
-        };
-        blame::at_trigger(breach, self.lab, trigger)
+        let violation =
+            match activity(trigger, Names(&self.lab.node_names())).filter(|_| is_learners) {
+                Some(activity) => {
+                    Violation::new(format!("{reason} {activity} at {}.", seconds(at))).at(at)
+                }
+                None => timed_violation(reason, at),
+            };
+        blame::at_trigger(violation, self.lab, trigger)
     }
 
-    fn check_deadline(&self, property: &Liveness, within: Span) -> Result<(), Breach> {
+    fn check_deadline(&self, property: &Liveness, within: Span) -> Result<(), Violation> {
         let Some(overdue) = property.overdue(self.last_fault, self.lab.now(), within) else {
             return Ok(());
         };
@@ -126,14 +122,14 @@ impl<'a> Judge<'a> {
             format!(", after a wait of {waited}")
         };
         let message = format!("{reason} The deadline passed at {deadline}{start}.");
-        let breach = Breach::new(message).at(overdue.deadline);
+        let violation = Violation::new(message).at(overdue.deadline);
         Err(match overdue.cause {
-            Some(cause) => blame::at_cause(breach, self.lab, cause),
-            None => breach.on_node(overdue.node),
+            Some(cause) => blame::at_cause(violation, self.lab, cause),
+            None => violation.on_node(overdue.node),
         })
     }
 
-    fn run_checker(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
+    fn run_checker(&mut self, name: &str, limit: Option<f64>) -> Result<(), Violation> {
         let setup = &self.lab.scene::<Hosted>().system.setup;
         let end = self.lab.now();
         let limit = match limit {
@@ -150,19 +146,21 @@ impl<'a> Judge<'a> {
                 let [at, sent] =
                     [1, 4].map(|index| Some(end.min(Time::ZERO + span(answer.number(index)?))));
                 let [node, sender] = [2, 3].map(|index| setup.find(answer.text(index)));
-                let breach = timed_breach(answer.text(0), at.unwrap_or(end));
+                let violation = timed_violation(answer.text(0), at.unwrap_or(end));
                 if let Some(cause) = Cause::read(answer.list(5), setup) {
-                    return Err(blame::at_cause(breach, self.lab, &cause));
+                    return Err(blame::at_cause(violation, self.lab, &cause));
                 }
                 if let (Some(sender), Some(node), Some(sent)) = (sender, node, sent) {
-                    return Err(blame::at_receipt(breach, self.lab, [sender, node], sent));
+                    return Err(blame::at_receipt(violation, self.lab, [sender, node], sent));
                 }
                 Err(match at.and_then(|at| blame::trigger(self.lab, at, node)) {
-                    Some(trigger) => blame::at_trigger(breach, self.lab, trigger),
-                    None => breach.on_node(node),
+                    Some(trigger) => blame::at_trigger(violation, self.lab, trigger),
+                    None => violation.on_node(node),
                 })
             }
-            _ => Err(Breach::undecided(format!("The run has no checker {name}."))),
+            _ => Err(Violation::undecided(format!(
+                "The run has no checker {name}."
+            ))),
         }
     }
 }
@@ -172,7 +170,7 @@ fn span(seconds: f64) -> Span {
 }
 
 /// A violation whose text says when it happened.
-fn timed_breach(message: &str, at: Time) -> Breach {
+fn timed_violation(message: &str, at: Time) -> Violation {
     let lower = message.to_lowercase();
     let words: Vec<_> = lower.split_whitespace().collect();
     let states_time = words.windows(3).any(|words| {
@@ -185,5 +183,5 @@ fn timed_breach(message: &str, at: Time) -> Breach {
     } else {
         format!("{message} That was at {}.", seconds(at))
     };
-    Breach::new(message).at(at)
+    Violation::new(message).at(at)
 }

@@ -5,8 +5,8 @@ mod repeats;
 
 use std::collections::BTreeMap;
 
-use faultline_evidence::{Breach, checkers};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation};
 use faultline_runtime::code::Datum;
 use faultline_sim::{NodeId, Span, Time};
 
@@ -20,7 +20,8 @@ use crate::host::workload::kafka::{log_words, offset_of};
 use crate::host::workload::transactions;
 use crate::host::{schema, workload};
 
-checkers![
+/// The checkers that test suites can name.
+pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "valid-responses",
         help: "Every response has the type and the fields that its request calls for, and no others.",
@@ -77,7 +78,7 @@ checkers![
     },
 ];
 
-type CheckResult = Result<(), Breach>;
+type CheckResult = Result<(), Violation>;
 
 /// Applies a rule to the history, and turns its finding into a violation that quotes the requests
 /// involved.
@@ -89,9 +90,9 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
         return Ok(());
     };
     let message = finding.sentence() + &quotes::requests(&finding, history, settings);
-    let breach = Breach {
+    let violation = Violation {
         at: finding.at,
-        ..Breach::new(message).on_line(finding.line)
+        ..Violation::new(message).on_line(finding.line)
     };
     // If a rejected request took effect, the mistake was to reject it.
     let rejected = finding
@@ -100,9 +101,9 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
         .copied()
         .find(|index| history[*index].is_rejected());
     Err(match rejected.or(finding.blamed) {
-        Some(index) => at_request(breach, lab, &history[index]),
-        None if finding.category == Category::Storm => breach.on_node(finding.node),
-        None => breach,
+        Some(index) => at_request(violation, lab, &history[index]),
+        None if finding.category == Category::Storm => violation.on_node(finding.node),
+        None => violation,
     })
 }
 
@@ -117,9 +118,9 @@ fn correct_responses(lab: &Lab) -> CheckResult {
     };
     match safety {
         Safety::Kept => Ok(()),
-        Safety::Undecided => Err(Breach::undecided(OUT_OF_BUDGET)),
+        Safety::Undecided => Err(Violation::undecided(OUT_OF_BUDGET)),
         Safety::Violated(finding) => match repeats::explain(lab, &finding) {
-            Some(breach) => Err(breach),
+            Some(violation) => Err(violation),
             None => report(lab, |_, _| Some(finding)),
         },
     }
@@ -131,7 +132,7 @@ fn converges(lab: &Lab) -> CheckResult {
     if lab.scene::<Maelstrom>().system.judge.is_over() {
         Ok(())
     } else {
-        Err(Breach::undecided(
+        Err(Violation::undecided(
             "The run ended before every node had answered its final read.",
         ))
     }

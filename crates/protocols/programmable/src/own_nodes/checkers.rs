@@ -8,8 +8,8 @@ mod orders;
 mod retries;
 mod trace;
 
-use faultline_evidence::{Breach, checkers};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation};
 use faultline_runtime::text::grouped;
 
 use super::OwnNodes;
@@ -22,7 +22,8 @@ use crate::host::workload::Workload;
 use crate::sentences::seconds;
 use trace::Trace;
 
-checkers![
+/// The checkers that test suites can name.
+pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "valid-responses",
         help: "Every response has the type and the fields that its request calls for.",
@@ -130,7 +131,7 @@ checkers![
     },
 ];
 
-type CheckResult = Result<(), Breach>;
+type CheckResult = Result<(), Violation>;
 
 fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> CheckResult {
     let Some((finding, index)) = judge
@@ -176,12 +177,12 @@ fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> CheckResult {
             seconds(first)
         );
     }
-    let breach = at_request(Breach::new(text).at(at).on_line(line), lab, request);
+    let violation = at_request(Violation::new(text).at(at).on_line(line), lab, request);
     Err(match settings.workload {
         Workload::GCounter if is_incorrect => {
-            counter::at_excess(breach, lab, request.responder, at)
+            counter::at_excess(violation, lab, request.responder, at)
         }
-        _ => breach,
+        _ => violation,
     })
 }
 
@@ -210,7 +211,7 @@ fn linearizable(lab: &Lab, _: f64) -> CheckResult {
         judge.check::<OwnNodes>(run);
     }
     match run.config().workload {
-        _ if judge.gave_up => Err(Breach::undecided(Wording::undecided().sentence)),
+        _ if judge.gave_up => Err(Violation::undecided(Wording::undecided().sentence)),
         Workload::LinKv => no_mistake(lab, &judge, Category::Incorrect),
         _ => Ok(()),
     }
@@ -227,17 +228,17 @@ fn converges(lab: &Lab) -> CheckResult {
             "The final read from {name} at {} did not succeed.",
             seconds(at)
         );
-        let breach = Breach::new(text).at(at).on_node(node);
+        let violation = Violation::new(text).at(at).on_node(node);
         let mut requests = judge.history.iter();
         return Err(
             match requests.find(|request| request.is_final && request.node == node) {
-                Some(read) => at_request(breach, lab, read),
-                None => breach,
+                Some(read) => at_request(violation, lab, read),
+                None => violation,
             },
         );
     }
     if !judge.is_over() {
-        return Err(Breach::undecided(
+        return Err(Violation::undecided(
             "The run ended before every node had answered its final read.",
         ));
     }
@@ -269,7 +270,7 @@ fn no_storm(lab: &Lab) -> CheckResult {
         let to = run.name(message.to);
         text += &format!(" It sent the same {kind} message to {to} {times} times.");
     }
-    Err(Breach::new(text)
+    Err(Violation::new(text)
         .at(at)
         .on_node(storm.node)
         .on_line(storm.line))
@@ -280,7 +281,7 @@ fn no_storm(lab: &Lab) -> CheckResult {
 fn explain_by_storm(lab: &Lab, result: CheckResult) -> CheckResult {
     result.map_err(|violation| match no_storm(lab) {
         Ok(()) => violation,
-        Err(storm) => Breach {
+        Err(storm) => Violation {
             found: format!(
                 "{} The likely cause is a message storm. {}",
                 violation.found, storm.found

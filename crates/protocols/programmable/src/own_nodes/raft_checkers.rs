@@ -11,14 +11,15 @@ mod log;
 mod period;
 mod store;
 
-use faultline_evidence::{Breach, checkers};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation};
 use faultline_sim::NodeId;
 
 use crate::host::history::seconds;
 use history::{Attributes, History};
 
-checkers![
+/// The checkers that test suites can name.
+pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "raft-election-safety",
         help: "No term has two leaders, a leader's term has reached a majority, and no node's \
@@ -103,7 +104,7 @@ checkers![
     },
 ];
 
-type CheckResult = Result<(), Breach>;
+type CheckResult = Result<(), Violation>;
 
 /// Passes a failed check if the program does not have Raft's attributes, which an optional checker
 /// does not require.

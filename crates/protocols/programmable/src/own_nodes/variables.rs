@@ -3,7 +3,7 @@
 use std::iter::from_fn;
 use std::rc::Rc;
 
-use faultline_evidence::Breach;
+use faultline_runtime::checker::Violation;
 use faultline_runtime::code::{Datum, Entries};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Time};
@@ -132,12 +132,12 @@ impl Variable {
         })
     }
 
-    /// Points a breach at one of its changes, which the sentence describes.
-    pub fn blame(&self, breach: Breach, change: &Change, sentence: &str) -> Breach {
-        let mut breach = breach.and(sentence).on_node(change.node).on_line(None);
-        breach.clue.at = Some(change.at);
-        breach.clue.message = None;
-        breach.suspecting(&self.name())
+    /// Points a violation at one of its changes, which the sentence describes.
+    pub fn blame(&self, violation: Violation, change: &Change, sentence: &str) -> Violation {
+        let mut violation = violation.and(sentence).on_node(change.node).on_line(None);
+        violation.clue.at = Some(change.at);
+        violation.clue.message = None;
+        violation.suspecting(&self.name())
     }
 
     fn value_in<'a>(&self, entries: &'a Entries) -> Option<&'a Datum> {

@@ -3,8 +3,8 @@
 //! Some checkers call the function on keys of their own. They start from the keys that the
 //! scenario looks up, so a suite chooses its sample keys with `lookup` commands.
 
-use faultline_evidence::{Breach, StageView, checkers};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, StageView, Violation};
 use faultline_runtime::text::grouped;
 use faultline_sim::Time;
 
@@ -13,7 +13,8 @@ use super::placement::{KeyId, Keyspace};
 use super::quality::{Collisions, Probes, short_hex};
 use super::{Sharding, loads, max_over_mean};
 
-checkers![
+/// The checkers that test suites can name.
+pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "deterministic",
         help: "A key gets the same hash in any order, when it is repeated, and after a restart.",
@@ -61,23 +62,23 @@ const BIAS_THRESHOLD: f64 = 0.125;
 const BIASED_BY_CHANCE: f64 = 0.003;
 
 /// The run's keys, if the program's `hash` places them.
-fn keyspace(lab: &Lab) -> Result<&Keyspace, Breach> {
+fn keyspace(lab: &Lab) -> Result<&Keyspace, Violation> {
     let keys = lab.scene::<Sharding>().config();
     match keys.hasher {
         Hasher::Learner(_) => Ok(keys),
-        Hasher::Router(_) => Err(Breach::new(
+        Hasher::Router(_) => Err(Violation::new(
             "Your program defines get_node, which replaces the hash function. Define only hash(key).",
         )),
-        Hasher::Sha256 | Hasher::Known(_) => Err(Breach::undecided(
+        Hasher::Sha256 | Hasher::Known(_) => Err(Violation::undecided(
             "This run uses a built-in hash instead of the program.",
         )),
     }
 }
 
-/// A breach that opens the results view, since a hash is judged by where the keys end up and not by
+/// A violation that opens the results view, since a hash is judged by where the keys end up and not by
 /// the messages of a lookup.
-fn breach_in_results_view(found: String) -> Breach {
-    Breach::new(found).in_view(StageView::Results)
+fn violation_in_results_view(found: String) -> Violation {
+    Violation::new(found).in_view(StageView::Results)
 }
 
 /// The keys that the scenario looks up, and when.
@@ -88,7 +89,7 @@ fn samples(lab: &Lab) -> Vec<(Time, String)> {
     keys.collect()
 }
 
-fn deterministic(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn deterministic(lab: &Lab, _: f64) -> Result<(), Violation> {
     let keyspace = keyspace(lab)?;
     let looked_up = samples(lab).into_iter().map(|(_, key)| key);
     let stored = (0..keyspace.hashes.len()).map(|number| KeyId(number).to_string());
@@ -112,7 +113,7 @@ fn deterministic(lab: &Lab, _: f64) -> Result<(), Breach> {
     ] {
         if let Some(index) = (0..count).find(|index| first[*index] != again[*index]) {
             let [before, after] = [first, again].map(|hashes| short_hex(hashes[index]));
-            return Err(breach_in_results_view(format!(
+            return Err(violation_in_results_view(format!(
                 "hash({:?}) returned {before} at first, but {after} {when}. A lookup would go to \
                  the wrong node.",
                 keys[index]
@@ -123,7 +124,7 @@ fn deterministic(lab: &Lab, _: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-fn whole_key(lab: &Lab, _: f64) -> Result<(), Breach> {
+fn whole_key(lab: &Lab, _: f64) -> Result<(), Violation> {
     let keyspace = keyspace(lab)?;
     for (at, key) in samples(lab) {
         let (mut texts, changes): (Vec<_>, Vec<_>) = variants(&key).into_iter().unzip();
@@ -135,7 +136,7 @@ fn whole_key(lab: &Lab, _: f64) -> Result<(), Breach> {
             let change = &changes[index];
             let hash = short_hex(original);
             let found = format!("{key:?} and {other:?} both hash to {hash}, although {change}.");
-            return Err(breach_in_results_view(found).at(at).for_key(&key));
+            return Err(violation_in_results_view(found).at(at).for_key(&key));
         }
     }
     Ok(())
@@ -168,7 +169,7 @@ fn variants(key: &str) -> Vec<(String, String)> {
     variants
 }
 
-fn collisions(lab: &Lab, max_collisions: f64) -> Result<(), Breach> {
+fn collisions(lab: &Lab, max_collisions: f64) -> Result<(), Violation> {
     let keyspace = keyspace(lab)?;
     let Collisions {
         count,
@@ -177,7 +178,7 @@ fn collisions(lab: &Lab, max_collisions: f64) -> Result<(), Breach> {
         ..
     } = Collisions::new(keyspace.names(), &keyspace.hashes);
     match groups.first() {
-        Some(group) if count as f64 > max_collisions => Err(breach_in_results_view(format!(
+        Some(group) if count as f64 > max_collisions => Err(violation_in_results_view(format!(
             "{} of the {} keys collide with an earlier one. For example, {} and {} both hash to {}.",
             grouped(count as u64),
             grouped(total as u64),
@@ -189,7 +190,7 @@ fn collisions(lab: &Lab, max_collisions: f64) -> Result<(), Breach> {
     }
 }
 
-fn avalanche(lab: &Lab, points: f64) -> Result<(), Breach> {
+fn avalanche(lab: &Lab, points: f64) -> Result<(), Violation> {
     let keyspace = keyspace(lab)?;
     // The hash's width is rounded up to a power of two, but a hash such as SHA-1 does not use all
     // those bits, so judge only the ones in use.
@@ -202,7 +203,7 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Breach> {
     let bias = |bit: &usize| (bits[*bit] - 0.5).abs();
     let worst = (0..bits.len()).max_by(|left, right| bias(left).total_cmp(&bias(right)));
     let worst = worst.unwrap_or_default();
-    Err(breach_in_results_view(format!(
+    Err(violation_in_results_view(format!(
         "Flipping a character's lowest bit flipped {percent:.1}% of the hash's {} bits. \
          Bit {worst} is the worst: it flipped {:.0}% of the time (bit 0 is the lowest).",
         bits.len(),
@@ -212,7 +213,7 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Breach> {
 
 /// Checks how often each bit of a key flips each bit of the hash. It uses fixed keys and
 /// thresholds, so that a change to the playground's statistical tests changes no grade.
-fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Breach> {
+fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Violation> {
     let keyspace = keyspace(lab)?;
     // The grid below is measured on four-character keys. A wide hash can be weak on those and still
     // mix the run's own keys well, so pass it if its average on the run's keys is good.
@@ -225,7 +226,7 @@ fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Breach> {
         return Ok(());
     }
     let displayed_grid = grid(Probes::like(keyspace.names()));
-    Err(breach_in_results_view(if displayed_grid.is_good() {
+    Err(violation_in_results_view(if displayed_grid.is_good() {
         format!(
             "On random keys of four characters, {:.0}% of the pairs of bits are biased.",
             share * 100.0
@@ -235,12 +236,12 @@ fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Breach> {
     }))
 }
 
-fn even_load(lab: &Lab, limit: f64) -> Result<(), Breach> {
+fn even_load(lab: &Lab, limit: f64) -> Result<(), Violation> {
     let keyspace = keyspace(lab)?;
     let run = lab.scene::<Sharding>();
     let ratio = max_over_mean(run);
     match loads(run).into_iter().max_by_key(|(_, keys)| *keys) {
-        Some((node, keys)) if ratio >= limit => Err(breach_in_results_view(format!(
+        Some((node, keys)) if ratio >= limit => Err(violation_in_results_view(format!(
             "Node {node} holds {} of the {} keys, which is {ratio:.2} times its share.",
             grouped(keys.into()),
             grouped(keyspace.count().into())

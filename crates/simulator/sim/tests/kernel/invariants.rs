@@ -79,11 +79,10 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 29] = [
+const CRATES: [&str; 28] = [
     "checkers/input",
     "protocols/consensus",
     "protocols/design",
-    "protocols/evidence",
     "protocols/load",
     "protocols/programmable",
     "protocols/replication",

@@ -1,8 +1,7 @@
 //! The client's reads and writes with the messages that each exchanged, read from the trace.
 
-use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{field, whole_trace};
+use faultline_runtime::checker::{Violation, field, whole_trace};
 use faultline_runtime::commands::Names;
 use faultline_sim::{Entry, EntryId, Kind, MessageId, NodeId, Time};
 
@@ -80,7 +79,7 @@ impl Operation {
 }
 
 /// Every operation of a finished run, in order.
-pub fn operations(lab: &Lab) -> Result<Vec<Operation>, Breach> {
+pub fn operations(lab: &Lab) -> Result<Vec<Operation>, Violation> {
     let requests = requests(lab)?;
     let mut operations = calls(lab);
     // A program that relies on `alive()` learns of a recovery only at the next ping. So a replica
@@ -148,7 +147,7 @@ fn calls(lab: &Lab) -> Vec<Operation> {
 }
 
 /// Every request that the client sent, with its outcome.
-fn requests(lab: &Lab) -> Result<Vec<Request>, Breach> {
+fn requests(lab: &Lab) -> Result<Vec<Request>, Violation> {
     let timeout = lab.scene::<Capstone>().config().timeout;
     let trace = whole_trace(lab)?;
     let mut requests: Vec<Request> = Vec::new();

@@ -6,8 +6,8 @@
 
 use std::rc::Rc;
 
-use faultline_evidence::{Breach, StageView};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{StageView, Violation};
 use faultline_runtime::code::{ProgramCommand, TapePlayer};
 use faultline_sim::{NodeId, Span, Time};
 
@@ -20,10 +20,10 @@ use crate::datacenter::{DESIGN_VERBS, DataCenter, crashes};
 /// The repeats end when this many have had the same result: a majority of 11.
 const MAJORITY: u64 = 6;
 
-pub fn keeps_up(lab: &Lab, min_rate: f64) -> Result<(), Breach> {
+pub fn keeps_up(lab: &Lab, min_rate: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     let Some(last) = run.system.attempts.last() else {
-        return Err(Breach::new(
+        return Err(Violation::new(
             "No simulation ran. End your program with sim.run().",
         ));
     };
@@ -33,7 +33,7 @@ pub fn keeps_up(lab: &Lab, min_rate: f64) -> Result<(), Breach> {
     let attempt = attempts.min_by(|a, b| a.rate.total_cmp(&b.rate));
     let attempt = attempt.unwrap_or(last);
     let Some(ended) = attempt.ended else {
-        return Err(Breach::new(if run.system.attempts.len() == 1 {
+        return Err(Violation::new(if run.system.attempts.len() == 1 {
             "The simulation was still sending its requests when the test ended. Try a higher rate."
         } else {
             "The last simulation was still running when the test ended. Remove the earlier ones."
@@ -66,7 +66,7 @@ pub fn keeps_up(lab: &Lab, min_rate: f64) -> Result<(), Breach> {
     );
     let view = machine.map_or(StageView::Results, |_| StageView::Cluster);
     let line = machine.and_then(|id| lab.line_of(&run.name(id)));
-    Err(Breach::new(message)
+    Err(Violation::new(message)
         .at(ended)
         .on_node(machine)
         .in_view(view)

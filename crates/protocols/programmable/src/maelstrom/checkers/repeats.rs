@@ -5,9 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_evidence::{Breach, Call};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::field;
+use faultline_runtime::checker::{Call, Violation, field};
 use faultline_runtime::code::Datum;
 use faultline_sim::{Entry, EntryId, Kind, Time};
 
@@ -28,7 +27,7 @@ struct StoredWrite<'a> {
 }
 
 /// If a node applied a transaction twice before the anomaly, reports that as the anomaly's cause.
-pub fn explain(lab: &Lab, finding: &Finding) -> Option<Breach> {
+pub fn explain(lab: &Lab, finding: &Finding) -> Option<Violation> {
     let run = lab.scene::<Maelstrom>();
     let history = &run.system.judge.history;
     let settings = run.config();
@@ -69,12 +68,12 @@ pub fn explain(lab: &Lab, finding: &Finding) -> Option<Breach> {
             finding.sentence(),
             quotes::requests(finding, history, settings)
         );
-        let breach = Breach {
+        let violation = Violation {
             at: finding.at,
-            ..Breach::new(message)
+            ..Violation::new(message)
         };
         let line = retry_request.payload.as_ref()?.source_line();
-        Some(breach.in_call(Call::of(retry_request)?).on_line(line))
+        Some(violation.in_call(Call::of(retry_request)?).on_line(line))
     })
 }
 

@@ -1,6 +1,6 @@
 //! Checks that clients get their responses.
 
-use faultline_evidence::Breach;
+use faultline_runtime::checker::Violation;
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Time};
 
@@ -64,7 +64,8 @@ pub fn responds(lab: &Lab, limit: f64) -> CheckResult {
             (None, None) => ("but never replied.".into(), None),
         };
         let text = format!("{node} received {client}'s {kind} request at {at}, {outcome}");
-        let violation = Breach::new(text).at(evidence.map_or(deadline, |message| message.sent.at));
+        let violation =
+            Violation::new(text).at(evidence.map_or(deadline, |message| message.sent.at));
         let error = in_time.map(Message::sending);
         let violation = violation.in_call(error.unwrap_or(request.handling()));
         return Err(violation.on_line(evidence.and_then(|message| message.line())));
@@ -99,12 +100,12 @@ pub fn available(lab: &Lab, limit: f64) -> CheckResult {
              {network}",
             request.kind()
         );
-        return Err(at_request(Breach::new(text).at(at), lab, failure));
+        return Err(at_request(Violation::new(text).at(at), lab, failure));
     }
     if late.any(|request| request.is_ok()) {
         Ok(())
     } else {
-        Err(Breach::undecided(format!(
+        Err(Violation::undecided(format!(
             "No request after {} was completed, so availability could not be checked.",
             seconds(from)
         )))

@@ -1,8 +1,8 @@
 //! Checkers for an exercise in which two nodes play catch: they send a message of type `ball` back
 //! and forth.
 
-use faultline_evidence::{Breach, StageView};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{StageView, Violation};
 use faultline_sim::Time;
 
 use super::CheckResult;
@@ -30,7 +30,9 @@ pub fn one_ball(lab: &Lab) -> CheckResult {
                 trace.run.name(old.from),
                 seconds(old.sent.at)
             );
-            return Err(Breach::new(text).in_call(new.sending()).on_line(new.line()));
+            return Err(Violation::new(text)
+                .in_call(new.sending())
+                .on_line(new.line()));
         }
     }
     Ok(())
@@ -59,7 +61,7 @@ pub fn returns_ball(lab: &Lab, limit: f64) -> CheckResult {
         let name = trace.run.name(ball.to);
         let at = seconds(caught.at);
         let text = format!("{name} caught the ball at {at}, but {outcome}.");
-        return Err(Breach::new(text).at(deadline).in_call(ball.handling()));
+        return Err(Violation::new(text).at(deadline).in_call(ball.handling()));
     }
     Ok(())
 }
@@ -70,7 +72,7 @@ pub fn keeps_playing(lab: &Lab, limit: f64) -> CheckResult {
     if (throws.first()).is_none_or(|first| first.sent.at > Time::ZERO + span(limit)) {
         let text = format!("Nobody threw a ball in the first {limit} s.");
         let deadline = Time::ZERO + span(limit);
-        return Err(Breach::new(text)
+        return Err(Violation::new(text)
             .at(deadline.min(lab.now()))
             .in_view(StageView::Cluster));
     }
@@ -94,7 +96,7 @@ pub fn keeps_playing(lab: &Lab, limit: f64) -> CheckResult {
         let name = trace.run.name(ball.from);
         let at = seconds(ball.sent.at);
         let text = format!("{name} threw the ball at {at}, but {outcome}. {aftermath}");
-        return Err(Breach::new(text)
+        return Err(Violation::new(text)
             .in_call(ball.handling())
             .on_line(ball.line()));
     }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_evidence::{Breach, Call};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::{Call, Violation};
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::listed;
 use faultline_sim::{NodeId, Span};
@@ -35,7 +35,7 @@ pub fn converges(lab: &Lab) -> CheckResult {
 }
 
 /// Explains why some nodes lack a value, by following it to the point where it was lost.
-fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Breach {
+fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Violation {
     let run = trace.run;
     let value = sent.value;
     let is_attempt = |message: &&Message| lacking.contains(&message.to) && message.mentions(value);
@@ -49,7 +49,7 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
         let name = run.name(node);
         let received = seconds(at);
         return match trace.interruption(node, at, final_reads) {
-            Some(crash) => Breach::new(format!(
+            Some(crash) => Violation::new(format!(
                 "{name} received {value} at {received}, but no longer had it after its crash at {}.",
                 seconds(crash)
             )).at(crash).in_call(call),
@@ -57,7 +57,7 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
                 let text = format!(
                     "{name} received {value} at {received}, but its final read does not include it."
                 );
-                at_removal(Breach::new(text).in_call(call), lab, trace, node, value)
+                at_removal(Violation::new(text).in_call(call), lab, trace, node, value)
             }
         };
     }
@@ -74,7 +74,7 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
             run.name(late.to),
             seconds(late.sent.at)
         );
-        return Breach::new(text)
+        return Violation::new(text)
             .at(final_reads)
             .in_call(late.sending())
             .on_line(late.line());
@@ -87,11 +87,11 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
                 "{names} never received {value}. {} last sent it at {at}, but {outcome}.",
                 run.name(last.from)
             );
-            let breach = Breach::new(text).in_call(last.sending());
-            at_abandonment(breach.on_line(last.line()), lab, trace, last, value)
+            let violation = Violation::new(text).in_call(last.sending());
+            at_abandonment(violation.on_line(last.line()), lab, trace, last, value)
         }
         None => {
-            let breach = Breach::new(format!(
+            let violation = Violation::new(format!(
             "{names} never received {value}. {} got it from a client at {}, but no node sent it to \
              {}.",
             run.name(sent.origin),
@@ -100,14 +100,20 @@ fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Br
         ))
         .at(sent.received)
         .on_node(sent.origin);
-            at_dropped_note(breach, lab, trace, sent, lacking)
+            at_dropped_note(violation, lab, trace, sent, lacking)
         }
     }
 }
 
 /// Points at the call in which a sender forgot that it still had to deliver a value, if there is one
 /// after its `last` attempt.
-fn at_abandonment(breach: Breach, lab: &Lab, trace: &Trace, last: &Message, value: i64) -> Breach {
+fn at_abandonment(
+    violation: Violation,
+    lab: &Lab,
+    trace: &Trace,
+    last: &Message,
+    value: i64,
+) -> Violation {
     let mut replay = lab.clone();
     replay.seek(last.sent.at, u64::MAX);
     let in_the_end = variables(trace.run, last.from);
@@ -135,18 +141,18 @@ fn at_abandonment(breach: Breach, lab: &Lab, trace: &Trace, last: &Message, valu
         let change = variable.changes(lab, lab.now()).find(is_mistaken)?;
         Some((variable, change))
     });
-    blame_removal(breach, trace, found, value)
+    blame_removal(violation, trace, found, value)
 }
 
 /// Points at the call in which a node dropped its note to send a value to one that is `lacking`,
 /// before it had ever done so.
 fn at_dropped_note(
-    breach: Breach,
+    violation: Violation,
     lab: &Lab,
     trace: &Trace,
     sent: &Broadcast,
     lacking: &[NodeId],
-) -> Breach {
+) -> Violation {
     let is_dropped = |change: &Change| {
         lacking.iter().any(|node| {
             let note = [
@@ -160,17 +166,17 @@ fn at_dropped_note(
         let change = variable.changes(lab, lab.now()).find(is_dropped)?;
         Some((variable, change))
     });
-    blame_removal(breach, trace, found, sent.value)
+    blame_removal(violation, trace, found, sent.value)
 }
 
 fn blame_removal(
-    breach: Breach,
+    violation: Violation,
     trace: &Trace,
     removal: Option<(Variable, Change)>,
     value: i64,
-) -> Breach {
+) -> Violation {
     let Some((variable, change)) = removal else {
-        return breach;
+        return violation;
     };
     let sentence = format!(
         "At {}, {} removed {value} from its variable {}.",
@@ -178,16 +184,22 @@ fn blame_removal(
         trace.run.name(change.node),
         variable.name()
     );
-    variable.blame(breach.at(change.at), &change, &sentence)
+    variable.blame(violation.at(change.at), &change, &sentence)
 }
 
 /// Points at the call that removed a value from the variable which a node's final read returned.
-fn at_removal(breach: Breach, lab: &Lab, trace: &Trace, node: NodeId, value: i64) -> Breach {
+fn at_removal(
+    violation: Violation,
+    lab: &Lab,
+    trace: &Trace,
+    node: NodeId,
+    value: i64,
+) -> Violation {
     let mut responses = trace.messages.iter().rev();
     let Some(read) =
         responses.find(|response| response.from == node && trace.is_client(response.to))
     else {
-        return breach;
+        return violation;
     };
     let mut replay = lab.clone();
     replay.seek(read.sent.at, u64::MAX);
@@ -198,7 +210,7 @@ fn at_removal(breach: Breach, lab: &Lab, trace: &Trace, node: NodeId, value: i64
             !returned.is_empty() && BTreeSet::from_iter(numbers(contents)) == returned
         });
     let Some((variable, _)) = variable else {
-        return breach;
+        return violation;
     };
     let is_removal = |change: &Change| {
         change.node == node
@@ -206,12 +218,12 @@ fn at_removal(breach: Breach, lab: &Lab, trace: &Trace, node: NodeId, value: i64
             && !numbers(&change.after).contains(&value)
     };
     let Some(change) = variable.changes(lab, read.sent.at).find(is_removal) else {
-        return breach;
+        return violation;
     };
     let at = seconds(change.at);
     let name = variable.name();
     let sentence = format!("At {at}, it removed {value} from its variable {name}.");
-    variable.blame(breach.at(read.sent.at), &change, &sentence)
+    variable.blame(violation.at(read.sent.at), &change, &sentence)
 }
 
 pub fn median_latency(lab: &Lab, limit: f64) -> CheckResult {
@@ -229,7 +241,7 @@ pub fn median_latency(lab: &Lab, limit: f64) -> CheckResult {
         median.as_millis_f64(),
         example.found
     );
-    Err(Breach {
+    Err(Violation {
         found: text,
         ..example
     })
@@ -248,7 +260,7 @@ pub fn max_latency(lab: &Lab, limit: f64) -> CheckResult {
     Err(too_slow(lab, sent))
 }
 
-fn too_slow(lab: &Lab, sent: &Broadcast) -> Breach {
+fn too_slow(lab: &Lab, sent: &Broadcast) -> Violation {
     let run = lab.scene::<OwnNodes>();
     // Point at the moment just before the value arrives, so that the stage shows the node without
     // it.
@@ -264,7 +276,7 @@ fn too_slow(lab: &Lab, sent: &Broadcast) -> Breach {
         sent.latency().as_millis_f64(),
         seconds(at)
     );
-    Breach::new(text)
+    Violation::new(text)
         .at(at)
         .on_node(sent.straggler)
         .marking(mark(sent.value))

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_evidence::Breach;
 use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
 use faultline_runtime::code::Datum;
 use faultline_sim::{Fault, NodeId, Span, Time};
 
@@ -27,8 +27,8 @@ fn read<'a>(exchange: &Exchange<'a>) -> Option<(&'a Message, i64)> {
     Some((response, response.number("value")?))
 }
 
-fn wrong_read(text: String, response: &Message) -> Breach {
-    let violation = Breach::new(text).in_call(response.sending());
+fn wrong_read(text: String, response: &Message) -> Violation {
+    let violation = Violation::new(text).in_call(response.sending());
     violation.on_line(response.line())
 }
 
@@ -62,18 +62,18 @@ fn find_count_variable(lab: &Lab, trace: &Trace, node: NodeId, until: Time) -> O
     candidates.filter(|_| has_counted)?.into_iter().next()
 }
 
-/// For a read that is too low, points the breach at the first call that lowered its node's count. A
+/// For a read that is too low, points the violation at the first call that lowered its node's count. A
 /// node may forget others' additions in a crash, so a restart is blamed only if the count falls
 /// below `own_total`, the node's own additions.
 fn at_decrease(
-    breach: Breach,
+    violation: Violation,
     lab: &Lab,
     trace: &Trace,
     read: &Message,
     own_total: Option<i64>,
-) -> Breach {
+) -> Violation {
     let Some(variable) = find_count_variable(lab, trace, read.from, read.sent.at) else {
-        return breach;
+        return violation;
     };
     let is_decrease = |change: &Change| {
         let after = total(&change.after);
@@ -82,23 +82,23 @@ fn at_decrease(
             && (!change.is_restart || own_total.is_some_and(|own_total| after < own_total))
     };
     let Some(change) = variable.changes(lab, read.sent.at).find(is_decrease) else {
-        return breach;
+        return violation;
     };
     variable.blame(
-        breach,
+        violation,
         &change,
         &format!("{}.", describe_change(trace, &variable, &change)),
     )
 }
 
-/// For a read that is too high, points the breach at the first call that raised any node's count
+/// For a read that is too high, points the violation at the first call that raised any node's count
 /// beyond what clients had added.
-pub fn at_excess(breach: Breach, lab: &Lab, node: NodeId, until: Time) -> Breach {
+pub fn at_excess(violation: Violation, lab: &Lab, node: NodeId, until: Time) -> Violation {
     let Ok(trace) = Trace::of(lab) else {
-        return breach;
+        return violation;
     };
     let Some(variable) = find_count_variable(lab, &trace, node, until) else {
-        return breach;
+        return violation;
     };
     let added = |at: Time| -> i64 {
         let requests = trace.run.system.judge.history.iter();
@@ -109,14 +109,14 @@ pub fn at_excess(breach: Breach, lab: &Lab, node: NodeId, until: Time) -> Breach
     };
     let is_excess = |change: &Change| total(&change.after) > added(change.at);
     let Some(change) = variable.changes(lab, until).find(is_excess) else {
-        return breach;
+        return violation;
     };
     let sentence = format!(
         "{}, although clients had added only {}.",
         describe_change(&trace, &variable, &change),
         added(change.at)
     );
-    variable.blame(breach, &change, &sentence)
+    variable.blame(violation, &change, &sentence)
 }
 
 /// Describes a change of the count, as in "At 2.5 s, the total in n1's variable counts went from 9
@@ -139,7 +139,7 @@ fn ignored_addition<'a>(
     trace: &Trace,
     exchanges: impl Iterator<Item = &'a Exchange<'a>>,
     count: i64,
-) -> Option<Breach> {
+) -> Option<Violation> {
     let mut replay = lab.clone();
     let mut had_effect = |exchange: &Exchange, ack: &Message| {
         let [before, after] = [exchange.received.at - Span::from_nanos(1), ack.sent.at].map(|at| {
@@ -190,7 +190,7 @@ fn ignored_addition<'a>(
         trace.run.name(ack.to),
         seconds(exchange.received.at)
     );
-    Some(Breach::new(text).in_call(exchange.request.handling()))
+    Some(Violation::new(text).in_call(exchange.request.handling()))
 }
 
 pub fn own_additions(lab: &Lab) -> CheckResult {
@@ -222,8 +222,14 @@ pub fn own_additions(lab: &Lab) -> CheckResult {
             if let Some(crash) = trace.interruption(node, Time::ZERO, response.sent.at) {
                 text += &format!(" It had crashed at {}.", seconds(crash));
             }
-            let breach = wrong_read(text, response);
-            return Err(at_decrease(breach, lab, &trace, response, Some(own_total)));
+            let violation = wrong_read(text, response);
+            return Err(at_decrease(
+                violation,
+                lab,
+                &trace,
+                response,
+                Some(own_total),
+            ));
         }
     }
     Ok(())
@@ -251,8 +257,8 @@ pub fn monotonic_reads(lab: &Lab) -> CheckResult {
                 seconds(before.at),
                 seconds(now)
             );
-            let breach = wrong_read(text, response);
-            return Err(at_decrease(breach, lab, &trace, response, None));
+            let violation = wrong_read(text, response);
+            return Err(at_decrease(violation, lab, &trace, response, None));
         }
     }
     Ok(())
@@ -286,7 +292,7 @@ pub fn converges(lab: &Lab) -> CheckResult {
             let outcome = trace.why_undelivered(last);
             let sender = run.name(last.from);
             text += &format!(" {sender} last sent {name} an update at {at}, but {outcome}.");
-            return Err(Breach::new(text)
+            return Err(Violation::new(text)
                 .in_call(last.sending())
                 .on_line(last.line()));
         }
@@ -300,9 +306,9 @@ pub fn converges(lab: &Lab) -> CheckResult {
             }
         }
     }
-    let breach = Breach::new(text).at(read_at).on_node(node);
+    let violation = Violation::new(text).at(read_at).on_node(node);
     Err(match response {
-        Some(response) => at_decrease(breach, lab, &trace, response, None),
-        None => breach,
+        Some(response) => at_decrease(violation, lab, &trace, response, None),
+        None => violation,
     })
 }

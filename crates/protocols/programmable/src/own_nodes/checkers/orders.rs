@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_evidence::Breach;
 use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::CheckResult;
@@ -29,7 +29,7 @@ fn orders<'a>(trace: &'a Trace) -> impl Iterator<Item = (&'a Message, String)> {
 }
 
 fn blame(message: &Message, text: String) -> CheckResult {
-    let violation = Breach::new(text).in_call(message.sending());
+    let violation = Violation::new(text).in_call(message.sending());
     Err(violation.on_line(message.line()))
 }
 
@@ -141,7 +141,7 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> CheckResult {
     let latest = || orders(&trace).last();
     let Some((_, order)) = lost.or_else(latest) else {
         let text = format!("n1 had not sent any order by {}.", seconds(lab.now()));
-        return Err(Breach::new(text).on_node(CLIENT));
+        return Err(Violation::new(text).on_node(CLIENT));
     };
     let is_about_order = |message: &&Message, kind| number(message, kind).as_ref() == Some(&order);
     if let Some(&at) = acknowledgements(&trace).get(&order) {
@@ -149,7 +149,7 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> CheckResult {
             "{count} n1 sent no new order after order {order} was acknowledged at {}.",
             seconds(at)
         );
-        return Err(Breach::new(text).at(at).on_node(CLIENT));
+        return Err(Violation::new(text).at(at).on_node(CLIENT));
     }
     let attempts = orders(&trace).filter(|(_, number)| *number == order);
     // An attempt that is still under way at the end explains nothing.

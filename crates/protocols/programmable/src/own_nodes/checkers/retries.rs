@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_evidence::Breach;
 use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::CheckResult;
@@ -117,7 +117,7 @@ fn is_anti_entropy(carriers: &[Carrier], last: &Message, period: Span) -> bool {
     known.is_subset(&sent)
 }
 
-fn explain(trace: &Trace, resend: &Resend, is_ignored: bool) -> Breach {
+fn explain(trace: &Trace, resend: &Resend, is_ignored: bool) -> Violation {
     let message = resend.carrier.message;
     let from = trace.run.name(message.from);
     let to = trace.run.name(message.to);
@@ -133,7 +133,7 @@ fn explain(trace: &Trace, resend: &Resend, is_ignored: bool) -> Breach {
         seconds(message.sent.at),
         seconds(resend.arrived)
     );
-    let violation = Breach::new(text).marking(mark(resend.carrier.values[0]));
+    let violation = Violation::new(text).marking(mark(resend.carrier.values[0]));
     if is_ignored {
         violation.in_call(resend.original.handling())
     } else {

@@ -6,7 +6,10 @@ use super::*;
 
 fn check(name: &str, limit: f64, set: &str, faults: &str) -> CheckResult {
     let lab = play::<OwnNodes>(set, faults, "12s", 1);
-    let checker = RULES.iter().find(|rule| rule.name == name).unwrap();
+    let checker = CHECKERS
+        .iter()
+        .find(|checker| checker.name == name)
+        .unwrap();
     (checker.check)(&lab, limit)
 }
 
@@ -31,8 +34,14 @@ fn a_node_is_not_blamed_for_lost_messages_or_for_being_down() {
 #[test]
 fn a_history_is_checked_even_if_a_client_never_finishes() {
     // Acknowledging every compare-and-set cannot be linearizable.
-    let breach = check("linearizable", 0.0, "workload=lin-kv", "9s crash c1").unwrap_err();
-    assert!(breach.found.starts_with("Not linearizable"), "{breach:?}");
-    let when = format!("request at {:.2} s.", breach.clue.at.unwrap().as_secs_f64());
-    assert!(breach.found.ends_with(&when), "{breach:?}");
+    let violation = check("linearizable", 0.0, "workload=lin-kv", "9s crash c1").unwrap_err();
+    assert!(
+        violation.found.starts_with("Not linearizable"),
+        "{violation:?}"
+    );
+    let when = format!(
+        "request at {:.2} s.",
+        violation.clue.at.unwrap().as_secs_f64()
+    );
+    assert!(violation.found.ends_with(&when), "{violation:?}");
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use faultline_evidence::{Breach, Call};
+use faultline_runtime::checker::{Call, Violation};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{
     Described, DropReason, EntryId, Fault, Kind, MessageId, NodeId, Payload, Span, Time,
@@ -109,9 +109,9 @@ pub struct Trace<'a> {
 impl<'a> Trace<'a> {
     /// # Errors
     /// Undecided, if the run was so busy that the start of its trace is gone.
-    pub fn of(lab: &'a Lab) -> Result<Self, Breach> {
+    pub fn of(lab: &'a Lab) -> Result<Self, Violation> {
         if (lab.entries(0, 1).next()).is_some_and(|first| first.id > EntryId(1)) {
-            return Err(Breach::undecided(
+            return Err(Violation::undecided(
                 "The run has too many messages and timers to be checked.",
             ));
         }

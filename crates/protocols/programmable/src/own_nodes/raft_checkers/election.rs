@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_evidence::Breach;
 use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::{listed, shortened};
 use faultline_sim::{NodeId, Time};
@@ -14,7 +14,7 @@ use super::period::working_periods;
 use super::{is_majority, name, names, seconds};
 use crate::host::message::plain;
 
-pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
+pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Violation> {
     let mut leaders = BTreeMap::new();
     for moment in &History::or_undecided(lab, Attributes::Election)?.0 {
         let node = name(moment.node);
@@ -28,7 +28,7 @@ pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
                 ", when it restarted"
             };
             let text = format!("{node} went back from term {old} to term {term} at {when}{cause}.");
-            return Err(moment.breach(text).comparing(TERM));
+            return Err(moment.violation(text).comparing(TERM));
         }
         if !moment.leads(moment.node) {
             continue;
@@ -42,8 +42,8 @@ pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
             );
             // Show both leaders' votes, since a node that appears in both tallies may have voted
             // twice.
-            let breach = with_votes(moment.breach(text).comparing(TERM), lab, first, since);
-            return Err(with_votes(breach, lab, moment.node, moment.at));
+            let violation = with_votes(moment.violation(text).comparing(TERM), lab, first, since);
+            return Err(with_votes(violation, lab, moment.node, moment.at));
         }
         let reached = moment.nodes().filter(|id| moment.of(*id).term >= term);
         let reached: Vec<_> = reached.collect();
@@ -53,8 +53,8 @@ pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
                  only {} can have voted in that term.",
                 names(&reached)
             );
-            let breach = moment.breach(text).comparing(TERM);
-            return Err(with_votes(breach, lab, moment.node, moment.at).and(
+            let violation = moment.violation(text).comparing(TERM);
+            return Err(with_votes(violation, lab, moment.node, moment.at).and(
                 "Are the votes cleared for each election? Does it need more than half of the \
                  nodes, each counted once and only for the current term?",
             ));
@@ -65,7 +65,7 @@ pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
 
 /// Quotes and shows the votes that a new leader has counted. The task does not prescribe that
 /// variable, so it is recognised by its name.
-fn with_votes(breach: Breach, lab: &Lab, leader: NodeId, elected: Time) -> Breach {
+fn with_votes(violation: Violation, lab: &Lab, leader: NodeId, elected: Time) -> Violation {
     let mut replay = lab.clone();
     replay.seek(elected, u64::MAX);
     let all_variables = variables(replay.scene(), leader);
@@ -79,7 +79,7 @@ fn with_votes(breach: Breach, lab: &Lab, leader: NodeId, elected: Time) -> Breac
         is_tally.then_some((variable, value))
     });
     let Some((variable, value)) = votes else {
-        return breach;
+        return violation;
     };
     let value = match value {
         Datum::List(voters) if !voters.is_empty() => listed(voters.iter().map(plain), "and"),
@@ -88,10 +88,10 @@ fn with_votes(breach: Breach, lab: &Lab, leader: NodeId, elected: Time) -> Breac
     let node = name(leader);
     let value = shortened(&value, 120);
     let sentence = format!("{node}'s variable {variable} held {value}.");
-    breach.and(&sentence).suspecting(&variable)
+    violation.and(&sentence).suspecting(&variable)
 }
 
-pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Breach> {
+pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Violation> {
     let history = History::of(lab, Attributes::Election)?;
     let (periods, limit) = working_periods(lab, limit);
     for period in periods {
@@ -126,7 +126,7 @@ pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Breach> {
         let node = leaderless
             .max_by_key(|node| moment.of(*node).term)
             .or(period.majority.first().copied());
-        return Err(Breach::new(text)
+        return Err(Violation::new(text)
             .at(deadline)
             .on_node(node)
             .comparing(LEADER));
@@ -134,7 +134,7 @@ pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Breach> {
+pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Violation> {
     let mut agreed = None;
     for moment in &History::or_undecided(lab, Attributes::Election)?.0 {
         let all: Vec<_> = moment.nodes().collect();
@@ -148,7 +148,7 @@ pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Breach> {
                 moment.after().term,
                 seconds(moment.at)
             );
-            return Err(moment.breach(text).comparing(TERM));
+            return Err(moment.violation(text).comparing(TERM));
         }
     }
     Ok(())

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_evidence::Breach;
+use faultline_runtime::checker::Violation;
 use faultline_runtime::code::{Datum, Entries};
 use faultline_runtime::text::shortened;
 use faultline_runtime::{Lab, Scene};
@@ -44,8 +44,8 @@ pub struct Moment {
 
 impl Moment {
     /// A failed check that blames the handler call which made this change.
-    pub fn breach(&self, found: String) -> Breach {
-        Breach::new(found).at(self.at).on_node(self.node)
+    pub fn violation(&self, found: String) -> Violation {
+        Violation::new(found).at(self.at).on_node(self.node)
     }
 
     pub fn of(&self, node: NodeId) -> &State {
@@ -82,7 +82,7 @@ impl History {
     ///
     /// # Errors
     /// An attribute is missing or has the wrong type.
-    pub fn of(lab: &Lab, attributes: Attributes) -> Result<Self, Breach> {
+    pub fn of(lab: &Lab, attributes: Attributes) -> Result<Self, Violation> {
         let mut replay = lab.clone();
         replay.seek(Time::ZERO, u64::MAX);
         let nodes = lab.scene::<OwnNodes>().config().nodes as usize;
@@ -108,7 +108,7 @@ impl History {
                 let is_first = seen[node.index()].replace(stores.map(Rc::clone)).is_none();
                 let state = read(run, node, stores.map(|entries| &**entries), attributes).map_err(
                     |reason| {
-                        Breach::new(format!("On {}, {reason}.", name(node)))
+                        Violation::new(format!("On {}, {reason}.", name(node)))
                             .at(at)
                             .on_node(node)
                     },
@@ -129,7 +129,7 @@ impl History {
             }
         }
         if moments.is_empty() {
-            Err(Breach::new("No node has the attribute term."))
+            Err(Violation::new("No node has the attribute term."))
         } else {
             Ok(Self(moments))
         }
@@ -137,8 +137,8 @@ impl History {
 
     /// Like `of`, but unreadable attributes make the result undecided. That suits a safety checker,
     /// since they prove no violation.
-    pub fn or_undecided(lab: &Lab, attributes: Attributes) -> Result<Self, Breach> {
-        Self::of(lab, attributes).map_err(|reason| Breach {
+    pub fn or_undecided(lab: &Lab, attributes: Attributes) -> Result<Self, Violation> {
+        Self::of(lab, attributes).map_err(|reason| Violation {
             is_undecided: true,
             ..reason
         })

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_evidence::Breach;
 use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
 use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Time};
 
@@ -15,7 +15,7 @@ use crate::host::message::readable;
 /// The length at which a quoted entry is cut short.
 const ENTRY_CHARS: usize = 80;
 
-pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Breach> {
+pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Violation> {
     let history = History::or_undecided(lab, Attributes::Log)?;
     // Log matching follows by induction if entries with the same index and term are equal, and the
     // entries before them have the same term.
@@ -38,7 +38,7 @@ pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Breach> {
                     seconds(moment.at),
                     name(moment.node)
                 );
-                return Err(moment.breach(text).comparing(LOG));
+                return Err(moment.violation(text).comparing(LOG));
             }
             previous = term;
         }
@@ -72,7 +72,7 @@ struct Commit<'a> {
     at: Time,
 }
 
-pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Breach> {
+pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Violation> {
     let history = History::or_undecided(lab, Attributes::Log)?;
     let mut commits = Vec::new();
     for moment in &history.0 {
@@ -87,7 +87,7 @@ pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Breach> {
                 state.committed,
                 state.log.len()
             );
-            return Err(moment.breach(text).comparing(LOG));
+            return Err(moment.violation(text).comparing(LOG));
         };
         let new = committed.iter().skip(commits.len());
         commits.extend(new.map(|entry| Commit {
@@ -105,7 +105,7 @@ pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Breach> {
                     commit.entry.term,
                     seconds(commit.at)
                 );
-                return Err(moment.breach(text).comparing(LOG));
+                return Err(moment.violation(text).comparing(LOG));
             }
         }
     }
@@ -152,7 +152,7 @@ fn violation_of(moment: &Moment, index: usize, commit: &Commit) -> Option<String
     ))
 }
 
-pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Breach> {
+pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Violation> {
     let history = History::of(lab, Attributes::Log)?;
     let (periods, limit) = working_periods(lab, limit);
     for period in periods {
@@ -185,7 +185,7 @@ pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Breach> {
                 known + 1,
                 end.of(node).log.len()
             );
-            return Err(Breach::new(text)
+            return Err(Violation::new(text)
                 .at(from + limit)
                 .on_node(node)
                 .comparing(LOG));

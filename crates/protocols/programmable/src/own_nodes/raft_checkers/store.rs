@@ -1,8 +1,8 @@
 //! Checks on a replicated store as its clients see it, apart from linearizability.
 
-use faultline_evidence::Breach;
 use faultline_linearizability::{Action, Operation};
 use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Time};
 
 use super::super::OwnNodes;
@@ -12,7 +12,7 @@ use crate::host::calls::at_request;
 use crate::host::history::Request;
 use crate::host::workload::register::letter;
 
-pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Breach> {
+pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Violation> {
     for period in periods(lab)
         .iter()
         .filter(|period| period.majority.is_empty())
@@ -31,7 +31,7 @@ pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Breach> {
                     seconds(end),
                     seconds(period.from)
                 );
-                return Err(at_first(Breach::new(text).at(end), lab, |request| {
+                return Err(at_first(Violation::new(text).at(end), lab, |request| {
                     request.client == NodeId(operation.client as u32) && request.end == Some(end)
                 }));
             }
@@ -40,7 +40,7 @@ pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Breach> {
+pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Violation> {
     // The history records a rejected request as a compare-and-set that failed.
     let operations = lab.shared_operations().iter();
     let served = operations
@@ -58,8 +58,8 @@ pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Breach> {
                     seconds(from),
                     seconds(to)
                 );
-                let breach = Breach::new(text).at(to).on_node(period.majority[0]);
-                return Err(at_first(breach, lab, |request| {
+                let violation = Violation::new(text).at(to).on_node(period.majority[0]);
+                return Err(at_first(violation, lab, |request| {
                     period.majority.contains(&request.node)
                         && request.received.is_some_and(|at| (from..to).contains(&at))
                         && !request.is_ok()
@@ -70,12 +70,12 @@ pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Breach> {
     Ok(())
 }
 
-/// Points a breach at the first request that matches `predicate`.
-fn at_first(breach: Breach, lab: &Lab, predicate: impl Fn(&Request) -> bool) -> Breach {
+/// Points a violation at the first request that matches `predicate`.
+fn at_first(violation: Violation, lab: &Lab, predicate: impl Fn(&Request) -> bool) -> Violation {
     let mut requests = lab.scene::<OwnNodes>().system.judge.history.iter();
     match requests.find(|request| predicate(request)) {
-        Some(request) => at_request(breach, lab, request),
-        None => breach,
+        Some(request) => at_request(violation, lab, request),
+        None => violation,
     }
 }
 

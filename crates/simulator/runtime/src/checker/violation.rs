@@ -1,14 +1,13 @@
 //! A checker's violation, together with a clue to where in the run it can be seen.
 
-use faultline_runtime::checker::Violation;
 use faultline_sim::{MessageId, NodeId, Time};
 use serde::{Deserialize, Serialize};
 
-use crate::Call;
+use super::Call;
 
 /// Why a run does not satisfy a checker, and where to look for the mistake.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Breach {
+pub struct Violation {
     /// A description of the violation, in whole sentences that name the clue's node and time.
     pub found: String,
     /// When the violation shows; none for the end of the run.
@@ -54,15 +53,21 @@ pub enum StageView {
     Results,
 }
 
-impl Breach {
-    /// A breach that shows at the end of the run.
+impl Violation {
+    /// A violation that shows at the end of the run.
     pub fn new(found: impl Into<String>) -> Self {
-        Violation::new(found).into()
+        Self {
+            found: found.into(),
+            ..Self::default()
+        }
     }
 
-    /// A breach that means that the checker could not reach a verdict, for the reason `why`.
+    /// A run that the checker cannot judge, and why.
     pub fn undecided(why: impl Into<String>) -> Self {
-        Violation::undecided(why).into()
+        Self {
+            is_undecided: true,
+            ..Self::new(why)
+        }
     }
 
     /// Appends a sentence to the description.
@@ -138,28 +143,5 @@ impl Breach {
     pub fn marking(mut self, mark: String) -> Self {
         self.clue.marks.push(mark);
         self
-    }
-}
-
-impl From<Violation> for Breach {
-    fn from(violation: Violation) -> Self {
-        Self {
-            found: violation.found,
-            at: violation.at,
-            line: violation.line,
-            is_undecided: violation.is_undecided,
-            clue: Box::default(),
-        }
-    }
-}
-
-impl From<Breach> for Violation {
-    fn from(breach: Breach) -> Self {
-        Self {
-            found: breach.found,
-            at: breach.clue.at.or(breach.at),
-            line: breach.line,
-            is_undecided: breach.is_undecided,
-        }
     }
 }

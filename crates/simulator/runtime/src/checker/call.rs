@@ -1,8 +1,9 @@
 //! The calls of nodes' handlers, as a run's trace shows them.
 
-use faultline_runtime::Lab;
-use faultline_runtime::commands::Names;
 use faultline_sim::{Entry, Fault, Kind, MessageId, NodeId, Time};
+
+use crate::Lab;
+use crate::commands::Names;
 
 /// One call of a node's handler.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]

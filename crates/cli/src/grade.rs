@@ -83,7 +83,6 @@ enum Format {
     /// A row for each student, with points, feedback and a replay link for a failure.
     Csv,
     /// JUnit XML: a test suite for each hand-in and a test case for each scenario.
-    #[value(alias = "xml")]
     Junit,
     /// Gradescope's results.json for one student.
     Gradescope,

@@ -178,7 +178,7 @@ fn param((spec, default): (&ParamSpec, Value)) -> ParamEntry {
         help: spec.help,
         unit: spec.unit,
         range,
-        default: spec.as_released(default),
+        default,
     }
 }
 

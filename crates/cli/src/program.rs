@@ -2,7 +2,7 @@
 
 use std::cell::OnceCell;
 use std::env;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
@@ -31,25 +31,11 @@ const PANIC_FOR_TESTS: &str = "FAULTLINE_TEST_PANIC";
 /// Reads a program. Lines may end as on Windows.
 pub fn read(path: &Path) -> Result<String, Failure> {
     let refused = |why: String| Failure::Refused(format!("--code {}: {why}", path.display()));
-    let text = input::text(&renamed(path), "a program", MAX_CODE_BYTES).map_err(refused)?;
+    let text = input::text(path, "a program", MAX_CODE_BYTES).map_err(refused)?;
     if text.trim().is_empty() {
         return Err(refused("the file is empty".into()));
     }
     Ok(text)
-}
-
-/// Maps a missing `.star` file to the `.py` file of the same name. The lessons' programs were
-/// `.star` files in earlier releases, and existing scripts still name those.
-pub fn renamed(path: &Path) -> PathBuf {
-    let python = path.with_extension("py");
-    let is_old = path
-        .extension()
-        .is_some_and(|extension| extension == "star");
-    if is_old && !path.exists() && python.exists() {
-        python
-    } else {
-        path.to_path_buf()
-    }
 }
 
 /// A program's name in messages: its file's name.

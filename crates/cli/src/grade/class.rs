@@ -76,7 +76,7 @@ pub fn resolve(arguments: &[String]) -> Result<Vec<Input<'_>>, Failure> {
     };
     let mut inputs = Vec::new();
     for argument in arguments {
-        let path = program::renamed(Path::new(argument));
+        let path = PathBuf::from(argument);
         let count_before = inputs.len();
         if path.exists() {
             inputs.push(Input::Path(path));

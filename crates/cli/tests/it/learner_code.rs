@@ -313,8 +313,10 @@ fn one_operation_that_cannot_be_interrupted_ends_the_command() {
 }
 
 #[test]
-fn a_lesson_program_is_still_found_under_its_former_name() {
-    let renamed = program("renamed.py", FNV);
-    let run = |file: &str| json_of(&["run", "sharding", "--code", file, "--format", "json"]);
-    assert_eq!(run(&renamed.replace(".py", ".star")), run(&renamed));
+fn a_missing_star_file_is_refused_even_beside_a_python_file_of_its_name() {
+    let missing = program("renamed.py", FNV).replace(".py", ".star");
+    check(
+        &["run", "sharding", "--code", &missing],
+        Expect::Refused(&["there is no such file"]),
+    );
 }

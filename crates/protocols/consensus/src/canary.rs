@@ -204,7 +204,6 @@ impl Agreement {
 
 impl System for Canary {
     type Process = Node;
-    type Command = std::convert::Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

@@ -7,8 +7,6 @@ mod mechanism;
 mod narration;
 mod picture;
 
-use std::convert::Infallible;
-
 use faultline_derive::Params;
 use faultline_linearizability::Model;
 use faultline_runtime::commands::{Names, Words};
@@ -142,7 +140,6 @@ fn raft_settings(settings: &Settings) -> Raft {
 
 impl System for Kv {
     type Process = Node;
-    type Command = Infallible;
 
     metrics! { |run|
         /// 1 while the history of operations is linearizable, else 0.

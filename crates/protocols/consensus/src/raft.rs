@@ -143,7 +143,6 @@ fn committed(world: &World<Node>) -> u32 {
 
 impl System for Raft {
     type Process = Node;
-    type Command = std::convert::Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

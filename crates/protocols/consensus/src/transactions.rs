@@ -203,7 +203,6 @@ fn initial_transaction(settings: &Settings) -> Transaction {
 
 impl System for Transactions {
     type Process = Node;
-    type Command = std::convert::Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

@@ -17,7 +17,6 @@ mod process;
 pub mod report;
 mod server;
 
-use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
@@ -217,7 +216,6 @@ fn failed_attempts(world: &World<Node>) -> u64 {
 
 impl System for Breaker {
     type Process = Node;
-    type Command = Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

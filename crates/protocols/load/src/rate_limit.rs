@@ -17,7 +17,6 @@ mod process;
 pub mod report;
 mod server;
 
-use std::convert::Infallible;
 use std::fmt::Write;
 use std::rc::Rc;
 
@@ -194,7 +193,6 @@ impl Programmable for RateLimit {
 
 impl System for RateLimit {
     type Process = Node;
-    type Command = Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

@@ -12,7 +12,6 @@ mod silence;
 mod table;
 mod theory;
 
-use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
@@ -215,7 +214,6 @@ impl Registry {
 
 impl System for Registry {
     type Process = Node;
-    type Command = Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

@@ -9,8 +9,6 @@ mod process;
 mod server;
 mod timeline;
 
-use std::convert::Infallible;
-
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::traffic::live;
@@ -114,7 +112,6 @@ struct SentMessage {
 
 impl System for Rpc {
     type Process = Node;
-    type Command = Infallible;
 
     metrics! { |run|
         /// Requests that clients have made, not counting retries.

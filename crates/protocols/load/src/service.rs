@@ -29,7 +29,6 @@ mod theory;
 
 use std::cmp::Reverse;
 use std::collections::VecDeque;
-use std::convert::Infallible;
 use std::fmt::Write;
 use std::rc::Rc;
 
@@ -347,7 +346,6 @@ impl Programmable for Service {
 
 impl System for Service {
     type Process = Node;
-    type Command = Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

@@ -16,7 +16,6 @@ mod mechanism;
 mod picture;
 mod process;
 
-use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
@@ -190,7 +189,6 @@ fn set_interval(run: &mut Scene<Stampede>, interval: Span) -> Result<(), Command
 
 impl System for Stampede {
     type Process = Node;
-    type Command = Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

@@ -10,8 +10,6 @@ mod playground;
 mod process;
 mod program;
 
-use std::convert::Infallible;
-
 use faultline_linearizability::{Action, Model};
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
@@ -163,7 +161,6 @@ fn restart_victim(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandEr
 
 impl System for Capstone {
     type Process = Node;
-    type Command = Infallible;
 
     metrics! { |run|
         /// 1 if the store has survived: 20 writes and 5 crashes without an incorrect result, else 0.

@@ -17,7 +17,6 @@ mod progress;
 mod rate;
 mod users;
 
-use std::convert::Infallible;
 use std::rc::Rc;
 
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
@@ -290,7 +289,6 @@ impl Programmable for DataCenter {
 
 impl System for DataCenter {
     type Process = Node;
-    type Command = Infallible;
 
     metrics! { |run|
         /// Capacity: the highest request rate that the design has survived. No queue may
@@ -434,7 +432,7 @@ impl System for DataCenter {
         {
             attempt
                 .spent
-                .insert((node, world.life(node)), spent(world.node(node)));
+                .insert((node, world.incarnation(node)), spent(world.node(node)));
             self.count(world, node, *line);
             self.progress
                 .on_line(world, node, *line, self.attempts.len() - 1);

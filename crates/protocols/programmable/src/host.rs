@@ -120,7 +120,6 @@ pub enum Checks {
 macro_rules! system_basics {
     () => {
         type Process = Node<Self>;
-        type Command = std::convert::Infallible;
 
         fn info() -> &'static SystemInfo {
             &INFO

@@ -90,7 +90,6 @@ impl Programmable for Hosted {
 
 impl System for Hosted {
     type Process = Machine;
-    type Command = std::convert::Infallible;
 
     const METRICS: &'static [MetricSpec] = &[
         MetricSpec::declared("messages_sent", "", "Messages sent."),

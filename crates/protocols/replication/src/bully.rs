@@ -138,7 +138,6 @@ fn role(world: &World<Node>, node: NodeId) -> Role {
 
 impl System for Bully {
     type Process = Node;
-    type Command = std::convert::Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

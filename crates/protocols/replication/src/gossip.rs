@@ -14,7 +14,6 @@ mod theory;
 mod tree;
 mod versions;
 
-use std::convert::Infallible;
 use std::fmt::{Display, Write};
 use std::rc::Rc;
 
@@ -246,7 +245,6 @@ impl Gossip {
 
 impl System for Gossip {
     type Process = Node;
-    type Command = Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

@@ -327,7 +327,6 @@ impl Quorum {
 
 impl System for Quorum {
     type Process = Node;
-    type Command = std::convert::Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

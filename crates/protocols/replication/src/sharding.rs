@@ -40,7 +40,6 @@ pub mod totals;
 #[doc(hidden)]
 pub mod verdicts;
 
-use std::convert::Infallible;
 use std::rc::Rc;
 
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
@@ -234,7 +233,6 @@ impl Programmable for Sharding {
 
 impl System for Sharding {
     type Process = Node;
-    type Command = Infallible;
 
     fn info() -> &'static SystemInfo {
         &INFO

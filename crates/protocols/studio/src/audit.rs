@@ -329,8 +329,8 @@ impl Audit {
             return;
         }
         let old = holding.primary;
-        let crashed =
-            world.status(old) == Some(Status::Down) || world.life(old) != holding.incarnation;
+        let crashed = world.status(old) == Some(Status::Down)
+            || world.incarnation(old) != holding.incarnation;
         let cause = match holding.wiped_log.take() {
             Some(_) => holding.wiped_by,
             None => LossCause::NotCopied {
@@ -344,7 +344,7 @@ impl Audit {
         }
         holding.primary = node;
         holding.epoch = store.epoch;
-        holding.incarnation = world.life(node);
+        holding.incarnation = world.incarnation(node);
 
         let length = shared_length(&holding.log, store);
         let dropped = self.truncate_log(part, length, cause);

@@ -197,7 +197,7 @@ impl Process for Machine {
 
     fn on_start(&mut self, out: &mut Outbox<'_, Self>) {
         let (part, mut cx) = self.split(out);
-        if cx.out.life() > 0 {
+        if cx.out.incarnation() > 0 {
             cx.find_primaries();
         }
         part.on_start(&mut cx);

@@ -4,7 +4,6 @@ mod heartbeats;
 mod metrics;
 mod narration;
 
-use std::convert::Infallible;
 use std::rc::Rc;
 
 use faultline_design::{Design, Kind};
@@ -94,7 +93,6 @@ impl Studio {
 
 impl System for Studio {
     type Process = Machine;
-    type Command = Infallible;
 
     const METRICS: &'static [MetricSpec] = metrics::SPECS;
     const HEAVY: Option<Limits> = Some(Limits {

@@ -78,8 +78,6 @@ mod vm;
 pub use coverage::Coverage;
 #[doc(hidden)]
 pub use engine::Diagnosis;
-/// The engine's former name.
-pub use engine::Python as Starlark;
 pub use engine::Python;
 pub use error::{Call, CodeError, Kind};
 #[doc(hidden)]

@@ -324,7 +324,7 @@ impl Recorder {
     /// The program of the node's current incarnation.
     fn node(&self, turn: Turn) -> Result<Rc<Loaded>, Fault> {
         if let Some((incarnation, loaded)) = self.nodes.borrow().get(&turn.node)
-            && *incarnation == turn.life
+            && *incarnation == turn.incarnation
         {
             return Ok(loaded.clone());
         }
@@ -332,10 +332,10 @@ impl Recorder {
         self.nodes.borrow_mut().remove(&turn.node);
         let node_seed =
             Stream::derive(self.seed, Purpose::Code, 1 + u64::from(turn.node)).range(0, u64::MAX);
-        let random = Stream::derive(node_seed, Purpose::Code, turn.life.0);
+        let random = Stream::derive(node_seed, Purpose::Code, turn.incarnation.0);
         let loaded = Loaded::new(&self.shared, Some(turn), random, Names::new());
         let loaded = Rc::new(loaded?);
-        let entry = (turn.life, loaded.clone());
+        let entry = (turn.incarnation, loaded.clone());
         self.nodes.borrow_mut().insert(turn.node, entry);
         Ok(loaded)
     }

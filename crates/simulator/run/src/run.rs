@@ -236,8 +236,3 @@ pub fn with_overrides(
     }
     all
 }
-
-/// An alias of [`with_overrides`], kept because it is part of the released API.
-pub fn over(params: &[(String, String)], set: &[(String, String)]) -> Vec<(String, String)> {
-    with_overrides(params, set)
-}

@@ -215,7 +215,7 @@ pub struct Turn {
     /// The node's ID.
     pub node: u32,
     /// The start time of the node's incarnation.
-    pub life: Time,
+    pub incarnation: Time,
     /// The number of earlier calls in this incarnation.
     pub number: u64,
 }
@@ -358,9 +358,6 @@ pub fn question(
     arguments.iter().for_each(|argument| hash.text(argument));
     hash.value()
 }
-
-/// The former name of [`TapePlayer`].
-pub use TapePlayer as Player;
 
 /// A [`Program`] that replays a tape.
 pub struct TapePlayer {

@@ -585,20 +585,6 @@ impl Lab {
         Some(log::entry(found, Names(self.running().names())))
     }
 
-    /// The last `count` notable entries up to the cursor, the latest first. Only recent entries are
-    /// searched, so that a busy run without notes costs little.
-    pub fn latest_notable(&self, count: usize) -> Vec<LogEntry> {
-        const MAX_ENTRIES_SEARCHED: u64 = 20_000;
-        let from = self.last_entry().saturating_sub(MAX_ENTRIES_SEARCHED);
-        let notable = self
-            .entries(from, usize::MAX)
-            .filter(|entry| log::is_notable(&entry.kind));
-        let notable: Vec<&Entry> = notable.collect();
-        let names = Names(self.running().names());
-        let latest = notable.iter().rev().take(count);
-        latest.map(|entry| log::entry(entry, names)).collect()
-    }
-
     /// How many checkpoints are kept, and how many bytes they hold.
     pub fn checkpoint_size(&self) -> (usize, usize) {
         self.timeline.checkpoint_size()

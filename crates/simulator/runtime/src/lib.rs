@@ -50,7 +50,6 @@
 //!
 //! impl System for Relay {
 //!     type Process = Node;
-//!     type Command = std::convert::Infallible;
 //!
 //!     metrics! { |run|
 //!         /// How often the token has arrived.

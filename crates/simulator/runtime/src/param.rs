@@ -102,7 +102,6 @@ impl FromValue for u32 {
     fn from_value(value: Value) -> Option<Self> {
         match value {
             Value::Int(value) => value.try_into().ok(),
-            Value::Float(value) if f64::from(value as Self) == value => Some(value as Self),
             _ => None,
         }
     }

@@ -11,7 +11,7 @@ use faultline_sim::NodeId;
 
 use crate::commands::Names;
 use crate::text::{excerpt, listed};
-use crate::{CommandError, Lab, Scene, System, Values};
+use crate::{CommandError, Lab, Scene, System};
 
 pub use guide::{Endpoint, Guide, Script};
 pub use http::{HttpRequest, is_local, json_string};
@@ -128,16 +128,6 @@ impl Typed {
                 .collect(),
             ..Self::text(prints)
         }
-    }
-
-    /// The text output of a separate run with these parameters. The stage does not show that run,
-    /// so prefer [`Typed::experiment`].
-    pub fn of_new_run<S: System>(set: &[(&str, &str)]) -> String {
-        let info = S::info();
-        let values = Values::parse(info.params, set).expect("a system knows its parameters");
-        let mut lab = (info.start)(&values, 1);
-        lab.seek(faultline_sim::Time::ZERO + info.duration, u64::MAX);
-        lab.text()
     }
 }
 

@@ -167,18 +167,6 @@ impl ParamKind {
 }
 
 impl ParamSpec {
-    /// Converts a value to the type that released JSON output uses. The rate limiter's `refill` was
-    /// released as a whole number, so readers may expect `5` and reject `5.0`.
-    #[doc(hidden)]
-    pub fn as_released(&self, value: Value) -> Value {
-        match (self.name, self.unit, value) {
-            ("refill", "requests/s", Value::Float(rate)) if rate % 1.0 == 0.0 => {
-                Value::Int(rate as i64)
-            }
-            _ => value,
-        }
-    }
-
     /// Reads a value of this parameter from text.
     pub fn parse(&self, text: &str) -> Result<Value, ParamError> {
         self.kind.read(text).ok_or_else(|| ParamError::NotAllowed {
@@ -349,7 +337,6 @@ impl Values {
     pub fn int(&self, name: &str) -> i64 {
         match self.get(name) {
             Some(Value::Int(value)) => value,
-            Some(Value::Float(value)) if value % 1.0 == 0.0 => value as i64,
             other => undeclared("whole number", name, other),
         }
     }
@@ -400,7 +387,7 @@ impl Serialize for Values {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(Some(self.values.len()))?;
         for (spec, value) in self.iter() {
-            map.serialize_entry(spec.name, &spec.as_released(value))?;
+            map.serialize_entry(spec.name, &value)?;
         }
         map.end()
     }

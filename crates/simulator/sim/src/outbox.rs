@@ -65,14 +65,14 @@ impl<'a, P: Process> Outbox<'a, P> {
 
     /// The node's incarnation number: how often it has restarted, with or without its disk. A real
     /// system could use the process's start time.
-    pub fn life(&self) -> u32 {
+    pub fn incarnation(&self) -> u32 {
         self.core.kernel.hosts[self.me.index()].incarnation
     }
 
     /// The base for this incarnation's request numbers, so that a response to an earlier
     /// incarnation is not mistaken for a current one. It is 0 before the first restart.
     pub fn first_number(&self) -> u32 {
-        self.life().wrapping_mul(NUMBERS_PER_INCARNATION)
+        self.incarnation().wrapping_mul(NUMBERS_PER_INCARNATION)
     }
 
     /// How many nodes there are, up or down; their ids are below this number.

@@ -12,8 +12,6 @@ use std::sync::Arc;
 use crate::{EntryId, FaultKind, Kernel, Outcome, Process, Span, Stop, Time, World};
 use liveness::Liveness;
 pub use liveness::LivenessState;
-/// The former name of [`LivenessState`].
-pub use liveness::LivenessState as Goal;
 
 /// When a predicate must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

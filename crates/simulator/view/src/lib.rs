@@ -53,7 +53,6 @@ pub mod picture;
 #[doc(hidden)]
 pub mod plural;
 pub mod sentences;
-pub mod sorting;
 pub mod spacetime;
 pub mod svg;
 pub mod theme;

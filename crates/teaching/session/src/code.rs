@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use faultline_run::{Recorded, RecordingPane, RecordingRequest, Run, RunError};
 use faultline_sim::{Span, Time};
-use faultline_systems::code::{CodeSpec, FunctionSpec, Player, Program as _, Tape};
+use faultline_systems::code::{CodeSpec, FunctionSpec, Program as _, Tape, TapePlayer};
 use faultline_systems::{Lab, ParamKind, ParamSpec, Values};
 
 use crate::{Session, SessionPane, Setup, fork, place_on};
@@ -364,9 +364,9 @@ impl Setup {
     }
 
     /// Plays a pane's tape; an empty one if the run has no program.
-    pub(crate) fn player(&self, run: &Run, pane: usize) -> Player {
+    pub(crate) fn player(&self, run: &Run, pane: usize) -> TapePlayer {
         let tape = self.tapes.get(pane).filter(|_| !run.code.is_empty());
-        Player::new(tape.cloned().unwrap_or_default())
+        TapePlayer::new(tape.cloned().unwrap_or_default())
     }
 
     /// The error for a missing program. It names the first parameter whose removal would make the

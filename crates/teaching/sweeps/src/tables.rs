@@ -249,7 +249,7 @@ impl Curves {
         let samples = self.samples(line, stop);
         let x = self.param.kind.read(&self.plan.values[stop]);
         PointReport {
-            x: x.map(|value| self.param.as_released(value)),
+            x,
             runs: point.map_or(0, |point| point.runs),
             mean: point.map(|point| point.mean),
             standard_deviation: point.map(|point| point.standard_deviation),

@@ -99,18 +99,13 @@ fn range(spec: &ParamSpec, from: &str, rest: &str) -> Result<Vec<Value>, SweepEr
         None if !is_time && from.fract() == 0.0 && to.fract() == 0.0 => Step::Add(1.0),
         None => Step::Add((to - from) / DEFAULT_STEPS),
     };
-    // If the parameter was an integer in an earlier release, round the values so that the range
-    // gives the same ones as it did then.
-    let is_whole = |end: f64| matches!(spec.as_released(Value::Float(end)), Value::Int(_));
-    let rounds = matches!(step, Step::Multiply(_)) && is_whole(from) && is_whole(to);
     let mut values = Vec::new();
     let mut next = from;
     while next <= to + (to - from) * 1e-9 {
         if values.len() == MAX_VALUES {
             return Err(too_many(spec));
         }
-        let value = if rounds { next.round() } else { next };
-        values.push(at_magnitude(spec, value.min(to), DIGITS));
+        values.push(at_magnitude(spec, next.min(to), DIGITS));
         next = match step {
             Step::Add(step) => from + step * values.len() as f64,
             Step::Multiply(factor) => next * factor,

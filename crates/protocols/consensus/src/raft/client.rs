@@ -172,7 +172,7 @@ impl Client {
         let key: Label = KEYS[out.random().index(keys as usize)].into();
         let settings = out.config();
         if !self.reads_next {
-            let write_number = out.life() * 1_000 + self.texts - 1;
+            let write_number = out.incarnation() * 1_000 + self.texts - 1;
             let position = settings.client(out.me()).unwrap_or(0);
             let value = write_number * settings.users.clients + position + 1;
             let value = value.to_string().into();

@@ -132,7 +132,7 @@ impl Safety {
     fn check_log(&mut self, id: NodeId, world: &World<Node>) {
         let replica = |node| Replica {
             node,
-            incarnation: world.life(node),
+            incarnation: world.incarnation(node),
             log: &world.disk(node).log,
         };
         let mut others = servers(world).map(|(other, ..)| replica(other));

@@ -126,7 +126,7 @@ impl Coordinator {
         self.last_number += 1;
         let id = Id {
             by: out.me(),
-            incarnation: out.life(),
+            incarnation: out.incarnation(),
             number: self.last_number,
         };
         out.log(Line::Began {

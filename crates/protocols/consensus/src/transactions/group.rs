@@ -77,7 +77,7 @@ impl Replica {
 
     /// A shard's first replica leads view 0. A replica that restarts is a follower.
     pub fn start(&mut self, out: &mut Out) {
-        if out.life() == 0 {
+        if out.incarnation() == 0 {
             let shard = Shard::new(self.shard, out.config());
             out.write_disk(|disk| disk.copy.shard = shard);
             if out.config().group(self.shard).next() == Some(out.me()) {

@@ -70,7 +70,7 @@ impl Client {
     }
 
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
-        let index = u64::from(out.life()) << 32 | u64::from(out.me().0);
+        let index = u64::from(out.incarnation()) << 32 | u64::from(out.me().0);
         self.workload = out.stream(Purpose::Workload, index);
         self.calls = Calls::new(out.config().timeout).numbered_after(out.first_number());
         // Only the first client starts at once. The others are staggered.

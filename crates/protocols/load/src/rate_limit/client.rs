@@ -52,7 +52,7 @@ impl Client {
         self.calls = Calls::new(TIMEOUT).numbered_after(out.first_number());
         if [GOOD, GREEDY].contains(&out.me()) {
             self.follow_rate(out);
-        } else if out.life() == 0 {
+        } else if out.incarnation() == 0 {
             for (after, requests) in bursts(out.config()) {
                 out.set_timer(Timer::Burst { requests }, after);
             }

@@ -46,7 +46,7 @@ impl Server {
     pub fn start(&mut self, out: &Outbox<'_, Node>) {
         self.turn = Turn {
             node: out.me().0,
-            life: out.now(),
+            incarnation: out.now(),
             number: 0,
         };
     }

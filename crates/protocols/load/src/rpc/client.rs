@@ -31,7 +31,7 @@ impl Client {
             self.tries = 1;
             return self.on_timer(&Timer::Timeout, out);
         }
-        if out.life() > 0 && out.disk().last == 0 {
+        if out.incarnation() > 0 && out.disk().last == 0 {
             // A client that has lost its disk must not reuse sequence numbers.
             let first = out.first_number();
             out.write_disk(|disk| disk.last = first);

@@ -56,7 +56,7 @@ impl Balancer {
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
         self.turn = Turn {
             node: out.me().0,
-            life: out.now(),
+            incarnation: out.now(),
             number: 0,
         };
         let timeout = out.config().timeout;

@@ -57,7 +57,7 @@ impl App {
     /// empty.
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
         self.last_query = out.first_number();
-        if out.life() > 0 {
+        if out.incarnation() > 0 {
             return;
         }
         for entry in &mut self.cache {

@@ -46,11 +46,11 @@ impl Clients {
     }
 
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
-        self.workload = out.stream(Purpose::Workload, out.life().into());
+        self.workload = out.stream(Purpose::Workload, out.incarnation().into());
         self.calls = Calls::new(Span::MAX).numbered_after(out.first_number());
         if out.config().asks == Traffic::Again {
             self.set_next(out);
-        } else if out.life() == 0 {
+        } else if out.incarnation() == 0 {
             out.set_timer(Timer::Next, BURST_TIME);
         }
     }

@@ -118,7 +118,7 @@ impl Judge {
     pub fn observe(&mut self, kernel: &Kernel) {
         let now = kernel.now();
         for (id, last_seen) in self.settings.servers().zip(&mut self.incarnations) {
-            let incarnation = kernel.life(id);
+            let incarnation = kernel.incarnation(id);
             let is_up = kernel.is_up(id);
             let (previous_incarnation, was_up) = std::mem::replace(last_seen, (incarnation, is_up));
             if !is_up || incarnation != previous_incarnation {

@@ -293,11 +293,11 @@ pub struct Handlers {
 }
 
 impl Handlers {
-    /// The handlers for an incarnation of `node` that starts at the time `life`.
-    pub fn new(node: u32, life: Time) -> Self {
+    /// The handlers for an incarnation of `node`, which is identified by its start time.
+    pub fn new(node: u32, incarnation: Time) -> Self {
         let turn = Turn {
             node,
-            life,
+            incarnation,
             number: 0,
         };
         Self {

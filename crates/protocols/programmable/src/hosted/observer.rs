@@ -77,7 +77,7 @@ impl Observer {
             origins: Vec::new(),
             turn: Turn {
                 node: ProtocolRun::OBSERVER,
-                life: Time::ZERO,
+                incarnation: Time::ZERO,
                 number: 0,
             },
             seen: vec![ReportedState::default(); setup.names.len()],
@@ -150,7 +150,7 @@ impl Observer {
         };
         let index = |time: Time| time.as_nanos() / interval.as_nanos();
         let has_fault = |(id, seen): (NodeId, &ReportedState)| {
-            (seen.status, seen.incarnation) != (status(world, id), world.life(id))
+            (seen.status, seen.incarnation) != (status(world, id), world.incarnation(id))
         };
         index(next) > index(world.now())
             || world.ids().zip(&self.seen).any(has_fault)
@@ -207,7 +207,7 @@ impl Observer {
     fn update(&mut self, world: &World<Machine>, id: NodeId) -> bool {
         let now = ReportedState {
             status: status(world, id),
-            incarnation: world.life(id),
+            incarnation: world.incarnation(id),
             clock_offset: world.clock_offset_of(id),
             state: Rc::clone(&world.node(id).handlers.state),
             disk: Rc::clone(world.disk(id)),

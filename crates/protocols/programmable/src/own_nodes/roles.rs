@@ -64,7 +64,7 @@ fn follower(run: &Run) -> Targets {
 fn leader_minority(run: &Run) -> Targets {
     let leader = leader(run)?;
     let mut nodes = followers(run)?;
-    nodes.sort_by_key(|node| (run.life(*node), node.0.abs_diff(leader.0)));
+    nodes.sort_by_key(|node| (run.incarnation(*node), node.0.abs_diff(leader.0)));
     nodes.insert(0, leader);
     minority(run, nodes)
 }

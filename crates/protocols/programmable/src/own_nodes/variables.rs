@@ -104,7 +104,8 @@ impl Variable {
                     let Some(entries) = entries_of(run, node, self.is_on_disk) else {
                         continue;
                     };
-                    let (Some(after), incarnation) = (self.value_in(entries), run.life(node))
+                    let (Some(after), incarnation) =
+                        (self.value_in(entries), run.incarnation(node))
                     else {
                         continue;
                     };

@@ -166,7 +166,7 @@ impl Setup {
         }
         let left = handshake.deadline.map(|at| at.since(world.now()));
         let is_late = left.is_some_and(|left| left + MAELSTROMS_TOPOLOGY_TIMEOUT < TIMEOUT);
-        if is_late && handshake.step == Step::Topology && world.life(node) == 0 {
+        if is_late && handshake.step == Step::Topology && world.incarnation(node) == 0 {
             self.straggler = Some(node);
         }
         if handshake.step == Step::Init && world.config().workload == Workload::Broadcast {

@@ -44,7 +44,7 @@ impl Output {
 const fn turn(question: u32, index: u64) -> Turn {
     Turn {
         node: question,
-        life: Time::ZERO,
+        incarnation: Time::ZERO,
         number: index,
     }
 }

@@ -132,7 +132,7 @@ impl Node {
     /// Rule 1.
     fn update(&mut self, out: &mut Outbox<'_, Self>) {
         let me = out.me().0;
-        self.versions.increment(me, out.life());
+        self.versions.increment(me, out.incarnation());
         let version = self.versions.of(me).number;
         self.updated_at = Some(out.now());
         out.note(|| console::updated(version));

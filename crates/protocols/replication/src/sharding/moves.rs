@@ -108,11 +108,6 @@ impl Sharding {
         super::imbalance::imbalance(self.nodes()).filter(|_| !self.moves_most())
     }
 
-    /// An alias of [`Self::scan_disks`], kept because it is part of the released API.
-    pub fn look(&mut self, world: &World<Node>) {
-        self.scan_disks(world);
-    }
-
     /// Recounts the keys, if a disk has been written since the last scan.
     pub fn scan_disks(&mut self, world: &World<Node>) {
         let now = world.now();

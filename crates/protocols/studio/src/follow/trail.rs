@@ -127,7 +127,7 @@ impl Visit {
     fn new(node: NodeId, arrival: Option<(usize, MessageId)>, run: &Scene<Studio>) -> Self {
         Self {
             node,
-            incarnation: run.life(node),
+            incarnation: run.incarnation(node),
             arrival,
             received: run.now(),
             served: None,
@@ -254,8 +254,8 @@ impl Trail {
 
     fn note_crashes(&mut self, run: &Scene<Studio>) {
         for (index, visit) in self.visits.iter_mut().enumerate() {
-            if run.is_down(visit.node) || run.life(visit.node) != visit.incarnation {
-                visit.incarnation = run.life(visit.node);
+            if run.is_down(visit.node) || run.incarnation(visit.node) != visit.incarnation {
+                visit.incarnation = run.incarnation(visit.node);
                 visit.last_progress = Some(visit.received);
                 visit.is_queued &= run.disk(visit.node).backlog.len() > 0;
                 visit.ended.get_or_insert(self.now);

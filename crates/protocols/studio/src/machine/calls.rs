@@ -246,8 +246,9 @@ impl Context<'_, '_> {
         let link = &self.plan.links[call.connection];
         let lane = &mut self.lanes[link.lane];
         let sequence = lane.ended.wrapping_add(lane.open.len() as u32);
-        let number =
-            u64::from(self.out.life()) << 40 | (link.lane as u64) << 32 | u64::from(sequence);
+        let number = u64::from(self.out.incarnation()) << 40
+            | (link.lane as u64) << 32
+            | u64::from(sequence);
         lane.open.push_back(Some(Call {
             to,
             number,

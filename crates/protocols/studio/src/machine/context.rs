@@ -80,7 +80,7 @@ impl<'a> Context<'a, '_> {
         let machine = (part.kind as u64) << 16
             | u64::from(part.ordinal) << 8
             | part.index_of(self.out.me()) as u64;
-        let incarnation = u64::from(self.out.life() as u8);
+        let incarnation = u64::from(self.out.incarnation() as u8);
         self.out.stream(
             Purpose::Workload,
             machine << 44 | incarnation << 36 | number,

@@ -66,7 +66,7 @@ impl Clients {
     }
 
     fn request(&mut self, user: u32, operation: Operation, key: u32, memo: Memo, cx: &mut Context) {
-        let first = u64::from(cx.out.life()) * IDS_PER_INCARNATION * self.groups
+        let first = u64::from(cx.out.incarnation()) * IDS_PER_INCARNATION * self.groups
             + u64::from(cx.own_part().ordinal)
             + 1;
         let request = Request {

@@ -351,7 +351,7 @@ fn a_questions_key_depends_on_its_function_context_and_arguments() {
 fn a_tape_says_when_it_has_ended() {
     let turn = |number| Turn {
         node: 1,
-        life: Time::ZERO,
+        incarnation: Time::ZERO,
         number,
     };
     let mut tape = Tape {

@@ -319,12 +319,11 @@ fn every_algorithm_sustains_a_fractional_refill() {
 }
 
 #[test]
-fn a_whole_refill_still_reads_as_an_integer() {
-    for (set, json) in [("", r#""refill":5,"#), ("refill=0.5", r#""refill":0.5,"#)] {
+fn a_refill_is_a_float_even_when_it_is_whole() {
+    for (set, json) in [("", r#""refill":5.0,"#), ("refill=0.5", r#""refill":0.5,"#)] {
         let written = serde_json::to_string(start("rate-limit", set).values()).unwrap();
         assert!(written.contains(json), "{written}");
     }
     let lab = start("rate-limit", "refill=2");
-    assert_eq!(lab.values().int("refill"), 2);
-    assert_eq!(lab.values().read::<u32>("refill"), 2);
+    assert_eq!(lab.values().float("refill"), 2.0);
 }

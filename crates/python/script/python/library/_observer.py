@@ -162,7 +162,7 @@ class Cluster(_Queries):
         self._history: list[Event] = []
         self._nodes: dict[str, NodeView] = {}
         self._wall_clocks: dict[str, float] = {}
-        self._lives: dict[str, int] = {}
+        self._incarnations: dict[str, int] = {}
         self._kinds: dict[object, list[Event]] = {_ALWAYS: self._history}
         # Each query's answer, and how many events of each key it has examined.
         self._indexes: dict[object, tuple[list[Event], list[int]]] = {}
@@ -334,10 +334,10 @@ class Cluster(_Queries):
             fields["cause"] = self._sends[other][serial]
 
     def _update(
-        self, name: str, status: str, life: int, state: Any, disk: Any
+        self, name: str, status: str, incarnation: int, state: Any, disk: Any
     ) -> None:
         before = self._nodes.get(name)
-        if before is not None and life != self._lives[name]:
+        if before is not None and incarnation != self._incarnations[name]:
             self._file(_FAULT, self._add(name, "restart", {}))
         elif before is not None and status != before._status:
             self._file(_FAULT, self._add(name, _FAULTS[status], {}))
@@ -347,7 +347,7 @@ class Cluster(_Queries):
         node.id, node.disk = name, disk
         node._cluster, node._status = self, status
         self._changed.add(("node", name))
-        self._lives[name] = life
+        self._incarnations[name] = incarnation
         if self._watched and status != "down":
             self._file_changes(name, {**disk, **state})
 

@@ -44,13 +44,13 @@ fn call_on_each_node(text: &str) -> Vec<Datum> {
         help: "",
     }];
     let recorded = record(source, &Limits::default(), 1, &functions, &[], |program| {
-        let ask = |(node, life, number)| {
+        let ask = |(node, incarnation, number)| {
             program.set_clock(Time(1_500_000_000 * number));
             program.ask(
                 "main",
                 Turn {
                     node,
-                    life: Time(life),
+                    incarnation: Time(incarnation),
                     number,
                 },
                 &Vec::new,

@@ -664,7 +664,7 @@ def hash(key):
         for number in 0..questions {
             let turn = Turn {
                 node: 0,
-                life: Time(0),
+                incarnation: Time(0),
                 number,
             };
             let key = || vec![Datum::Text(format!("user_{}", number % 100))];

@@ -40,7 +40,7 @@ fn keys(count: usize) -> Vec<String> {
 fn turn(number: u64) -> Turn {
     Turn {
         node: 0,
-        life: Time(0),
+        incarnation: Time(0),
         number,
     }
 }
@@ -177,9 +177,13 @@ def hash(key):
 #[test]
 fn a_program_keeps_its_state_until_its_node_restarts() {
     let ((), tape, _) = run(COUNTING, |program| {
-        let ask = |node, life, number| {
-            let life = Time(life);
-            let turn = Turn { node, life, number };
+        let ask = |node, incarnation, number| {
+            let incarnation = Time(incarnation);
+            let turn = Turn {
+                node,
+                incarnation,
+                number,
+            };
             program.ask("hash", turn, &one_key)
         };
         assert_eq!(ask(0, 0, 0), Some(Datum::Int(1)));

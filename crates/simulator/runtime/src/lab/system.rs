@@ -25,10 +25,6 @@ use crate::{MetricSpec, Metrics, SystemInfo, Values};
 pub trait System: Clone + 'static {
     /// The protocol that the nodes run.
     type Process: Process + 'static;
-    /// Set this to `Infallible`. Only the deprecated [`read`](System::read),
-    /// [`write`](System::write) and [`apply`](System::apply) use the type, but stable Rust cannot
-    /// give an associated type a default.
-    type Command: Clone + 'static;
 
     /// The metrics with their meanings; [`metrics!`](crate::metrics) declares them together with
     /// how they are read.
@@ -90,55 +86,9 @@ pub trait System: Clone + 'static {
     }
 
     /// Parses one of the system's own commands; `None` if the verb is unknown.
-    #[allow(deprecated)]
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        // Systems written for earlier releases implement the deprecated methods instead.
-        let read = self.read(words, names)?;
-        Some(read.map(|command| self.own(command)))
-    }
-
-    /// Wraps a command as an [`OwnCommand`].
-    #[deprecated(
-        since = "0.4.0",
-        note = "implement `command`, which returns an `OwnCommand`"
-    )]
-    #[allow(deprecated)]
-    fn own(&self, command: Self::Command) -> OwnCommand<Self> {
-        let text = self.write(&command);
-        OwnCommand::new(text, move |run| Self::apply(run, &command))
-    }
-
-    /// Parses one of the system's own commands; `None` if the verb is unknown.
-    #[deprecated(
-        since = "0.4.0",
-        note = "implement `command`, which returns an `OwnCommand`"
-    )]
-    fn read(&self, words: &Words, names: Names) -> Option<Result<Self::Command, CommandError>> {
         let _ = (words, names);
         None
-    }
-
-    /// The normal form of a command, which reads back as the same.
-    #[deprecated(
-        since = "0.4.0",
-        note = "implement `command`, which returns an `OwnCommand`"
-    )]
-    fn write(&self, command: &Self::Command) -> String {
-        let _ = command;
-        String::new()
-    }
-
-    /// Applies one of the system's own commands.
-    ///
-    /// # Errors
-    /// The command was refused, and the state is unchanged.
-    #[deprecated(
-        since = "0.4.0",
-        note = "implement `command`, which returns an `OwnCommand`"
-    )]
-    fn apply(scene: &mut Scene<Self>, command: &Self::Command) -> Result<(), CommandError> {
-        let _ = (scene, command);
-        Ok(())
     }
 
     /// Handles a terminal line that [`SystemInfo::guide`] does not list. None if it is unknown;

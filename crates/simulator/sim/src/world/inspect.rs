@@ -63,7 +63,7 @@ impl Kernel {
     }
 
     /// A node's incarnation number: how often it has restarted.
-    pub fn life(&self, id: NodeId) -> u32 {
+    pub fn incarnation(&self, id: NodeId) -> u32 {
         self.hosts[id.index()].incarnation
     }
 

@@ -40,10 +40,7 @@ pub struct Block {
 /// The content of a [`Block`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[allow(
-    clippy::large_enum_variant,
-    reason = "boxing would change a released variant"
-)]
+#[allow(clippy::large_enum_variant, reason = "a picture has only a few blocks")]
 pub enum Content {
     /// Nothing: free space.
     #[default]

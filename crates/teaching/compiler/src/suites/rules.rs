@@ -7,7 +7,7 @@ use faultline_curriculum::{Comparison, text_problem};
 use faultline_run::error::listed;
 use faultline_run::is_name;
 use faultline_suites::{Case, is_exploration};
-use faultline_systems::code::Player;
+use faultline_systems::code::TapePlayer;
 use faultline_systems::commands::Names;
 use faultline_systems::{SystemInfo, Values, checkers, find, number, registry};
 
@@ -140,7 +140,7 @@ fn check_scenario(
         // If the run fails to start, try again as if it had a program, because a fault may name a
         // machine that only a program creates.
         let with_program = |error: faultline_run::RunError| {
-            let program = Rc::new(Player::new(Rc::default()));
+            let program = Rc::new(TapePlayer::new(Rc::default()));
             (request.start(registry(), 0, Some(program))).map_err(|_| error.to_string())
         };
         let lab = request.start(registry(), 0, None).or_else(with_program)?;

@@ -359,13 +359,14 @@ fn a_users_command_is_distinguished_from_scripted_ones() {
 }
 
 #[test]
-fn a_sweep_range_with_integer_bounds_gives_integer_values() {
+fn a_sweep_range_is_rounded_only_for_an_integer_parameter() {
     let system = faultline_systems::find("rate-limit").unwrap();
-    let values = |range| {
+    let values = |param, range| {
         let run = Run::of_system(system.name, 1);
-        let plan = Plan::new(system, run, ("refill", range), system.metrics[0].name);
+        let plan = Plan::new(system, run, (param, range), system.metrics[0].name);
         plan.unwrap().values.join(" ")
     };
-    assert_eq!(values("1..10:x1.5"), "1 2 3 5 8");
-    assert_eq!(values("0.5..2:x2"), "0.5 1 2");
+    assert_eq!(values("capacity", "1..10:x1.5"), "1 2 3 5 8");
+    assert_eq!(values("refill", "1..3:x1.5"), "1 1.5 2.25");
+    assert_eq!(values("refill", "0.5..2:x2"), "0.5 1 2");
 }

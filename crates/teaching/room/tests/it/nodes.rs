@@ -67,7 +67,7 @@ fn has_bug(out: &Out<'_>, bug: Bug) -> bool {
 }
 
 fn device_name(out: &Out<'_>) -> String {
-    let incarnation = out.life() * u32::from(has_bug(out, Bug::NewNameAfterReload));
+    let incarnation = out.incarnation() * u32::from(has_bug(out, Bug::NewNameAfterReload));
     format!("{}/{incarnation}", out.me().0)
 }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_run::TimedCommand;
 use faultline_sim::{NodeId, Status, Time};
-use faultline_systems::code::{CodeSpec, Player};
+use faultline_systems::code::{CodeSpec, TapePlayer};
 use faultline_systems::{Lab, MetricValue};
 use faultline_view::Label;
 
@@ -31,9 +31,11 @@ impl Cluster {
         let needs_program =
             |code: &&CodeSpec| pane.has_program || (code.needs)(&pane.values).is_some();
         let lab = match pane.system.code.as_ref().filter(needs_program) {
-            Some(code) => {
-                (code.start)(&pane.values, pane.seed, Rc::new(Player::new(Rc::default())))
-            }
+            Some(code) => (code.start)(
+                &pane.values,
+                pane.seed,
+                Rc::new(TapePlayer::new(Rc::default())),
+            ),
             None => (pane.system.start)(&pane.values, pane.seed),
         };
         Self {

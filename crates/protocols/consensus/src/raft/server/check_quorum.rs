@@ -31,7 +31,7 @@ impl Server {
     /// reads, a server that has just restarted must assume so: it may have acknowledged a leader
     /// just before it crashed, and that leader's lease relies on it not voting yet.
     fn has_recent_leader(&self, out: &Out) -> bool {
-        let may_have_heard = out.config().lease_reads && out.life() > 0;
+        let may_have_heard = out.config().lease_reads && out.incarnation() > 0;
         (self.leader.is_some() || may_have_heard)
             && out.clock().since(self.last_heard) < out.config().election_timeout
     }

@@ -10,7 +10,7 @@ impl Server {
         if out.disk().id.is_none() {
             initialise_disk(out);
         }
-        if out.life() > 0 && out.config().left_out == Rule::SavedVotes {
+        if out.incarnation() > 0 && out.config().left_out == Rule::SavedVotes {
             out.write_disk(|disk| disk.voted_for = None);
         }
         self.restore(out.disk().log.snapshot.clone());
@@ -32,7 +32,7 @@ impl Server {
 /// Gives an empty disk its id. A founding member starts with the initial configuration. Any other
 /// server, including one whose disk was erased, has none and waits to hear from a leader.
 fn initialise_disk(out: &mut Out) {
-    let incarnation = out.life();
+    let incarnation = out.incarnation();
     let initial = Members::first(out.config().first_members());
     let is_founder = incarnation == 0 && initial.nodes().any(|node| node == out.me());
     // If a lesson leaves out the `EmptyDisks` rule, an erased disk is treated as the original one.

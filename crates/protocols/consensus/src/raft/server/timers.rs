@@ -12,7 +12,7 @@ impl Server {
     /// Sets the election timer of a server that has just started.
     pub(super) fn start_election_timer(&mut self, out: &mut Out) {
         self.reset_election_timer(out);
-        if out.life() == 0 && out.me() == FIRST_LEADER {
+        if out.incarnation() == 0 && out.me() == FIRST_LEADER {
             let timeout = out.config().election_timeout.scaled(0.5);
             self.election_timer = self
                 .election_timer

@@ -185,7 +185,7 @@ fn read(
     };
     let mut state = State {
         term: number(TERM)?,
-        incarnation: run.life(node),
+        incarnation: run.incarnation(node),
         ..State::default()
     };
     let leader = get(LEADER)?;

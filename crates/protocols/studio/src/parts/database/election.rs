@@ -92,7 +92,7 @@ impl Database {
 
     pub(super) fn assume_initial_role(&mut self, cx: &mut Context) {
         let first = cx.own_part().node(0);
-        if cx.out.life() == 0 {
+        if cx.out.incarnation() == 0 {
             let is_first_primary = cx.out.me() == first;
             cx.write_store(|store| {
                 store.epoch = 1;

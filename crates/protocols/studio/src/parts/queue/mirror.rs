@@ -66,7 +66,7 @@ impl Mirrors {
             [plan.zone_of(*node) == plan.zone_of(me), *node < me].map(u64::from)
         });
         if cx.out.disk().backlog.copies.is_empty() {
-            let first = u64::from(cx.out.life()) * POSITIONS_PER_DISK;
+            let first = u64::from(cx.out.incarnation()) * POSITIONS_PER_DISK;
             cx.write_backlog(|backlog| {
                 backlog.copies = vec![Table::default(); count];
                 backlog.end = first;

@@ -69,7 +69,8 @@ impl Service {
         jobs.started = jobs.started.wrapping_add(1);
         // A receipt only has to be unique among those of the same request, so its fields can be
         // truncated.
-        let receipt = (me.0 + 1) << 24 | (cx.out.life() & 0xf) << 20 | jobs.started & 0xf_ffff;
+        let receipt =
+            (me.0 + 1) << 24 | (cx.out.incarnation() & 0xf) << 20 | jobs.started & 0xf_ffff;
         let job = Job {
             task,
             steps: 0,

@@ -120,8 +120,8 @@ impl Pool {
                     None => Ok(outcomes
                         .into_iter()
                         .flat_map(|outcome| outcome.panes)
-                        .flatten()
-                        .collect()),
+                        .next()
+                        .unwrap_or_default()),
                 };
                 if let Some(run) = worker.run.take() {
                     curves.record(run, result);

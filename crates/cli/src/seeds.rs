@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use faultline_course::early_end::EarlyEnds;
 use faultline_course::samples::Number;
-use faultline_course::sweep::{SeedResult, metrics};
+use faultline_course::sweep::metrics;
 use faultline_course::{Course, Run};
 use faultline_sim::Time;
 use faultline_systems::{Lab, Values};
@@ -90,7 +90,7 @@ pub fn command(
         |index| {
             let session = execute(course, with_seed(run, seeds.from + index as u64), program)?;
             progress.increment();
-            Ok::<_, Failure>((SeedResult::of(&session), has_passed(&session)))
+            Ok::<_, Failure>((session.measure(), has_passed(&session)))
         },
     );
     progress.clear();

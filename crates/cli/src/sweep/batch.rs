@@ -2,9 +2,9 @@
 //! at a time, in batches that each have a process.
 
 use faultline_course::samples::Number;
-use faultline_course::sweep::{Curves, is_metric, numbers};
+use faultline_course::sweep::{Curves, Numbers};
 use faultline_course::{Course, Run};
-use faultline_systems::SystemInfo;
+use faultline_systems::{EarlyEnd, SystemInfo};
 use serde::{Deserialize, Serialize};
 
 use crate::execute::execute;
@@ -44,10 +44,15 @@ pub enum BatchFailure {
     Undecided(String),
 }
 
-/// For each run, the named numbers that the sweep needs: its metric and, if it ended early, the
-/// time of that. Floats are sent as their bits, because parsing JSON may change a float's last
-/// digit.
-type Report = Result<Vec<Vec<(String, u64)>>, BatchFailure>;
+/// The part of a run's results that the sweep needs.
+#[derive(Deserialize, Serialize)]
+pub struct PointResult {
+    /// The metric's name and its value's bits, because parsing JSON may change a float's last digit.
+    metric: Option<(String, u64)>,
+    early_end: Option<EarlyEnd>,
+}
+
+type Report = Result<Vec<PointResult>, BatchFailure>;
 
 /// Fills in all results of a sweep.
 pub fn perform_all(
@@ -85,9 +90,13 @@ pub fn perform_all(
         report
     });
     progress.clear();
-    for (run, bits) in reports?.into_iter().flatten().enumerate() {
+    for (run, result) in reports?.into_iter().flatten().enumerate() {
         let number = |(name, bits)| (name, Number::Float(f64::from_bits(bits)));
-        curves.record(run, Ok(bits.into_iter().map(number).collect()));
+        let numbers = Numbers {
+            metrics: result.metric.map(number).into_iter().collect(),
+            early_end: result.early_end,
+        };
+        curves.record(run, Ok(numbers));
     }
     Ok(())
 }
@@ -97,11 +106,14 @@ impl Batch {
         let measure = |point: &Point| {
             let session = execute(&Course::default(), point.run.clone(), &self.program);
             let session = session.map_err(|failure| BatchFailure::at(point, &failure))?;
-            let selected = numbers(session.lab(0))
-                .into_iter()
-                .filter(|(name, _)| *name == point.metric || !is_metric(name));
-            let bits = selected.map(|(name, number)| (name, number.value().to_bits()));
-            Ok(bits.collect())
+            let numbers = Numbers::of(session.lab(0));
+            let bits = numbers
+                .get(&point.metric)
+                .map(|number| number.value().to_bits());
+            Ok(PointResult {
+                metric: bits.map(|bits| (point.metric.clone(), bits)),
+                early_end: numbers.early_end,
+            })
         };
         self.points.iter().map(measure).collect()
     }

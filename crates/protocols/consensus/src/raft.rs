@@ -53,6 +53,7 @@ pub static INFO: SystemInfo = SystemInfo {
     params: Settings::PARAMS,
     commands: commands::SPECS,
     charts: &["committed", "leader", "term", "elections", "messages_sent"],
+    stopwatches: &["election_ms"],
     store: Some(Model::Kv),
     guide: console::GUIDE,
     playground: playground::PLAYGROUND,
@@ -234,7 +235,7 @@ impl System for Raft {
     fn node_count(&self, at_start: u32, placed: &[&str]) -> u32 {
         let more = placed
             .iter()
-            .filter(|text| text.starts_with(commands::ADD_MEMBER));
+            .filter(|text| Words::split(text).verb() == commands::ADD_MEMBER);
         (at_start + more.count() as u32).min(commands::NODES_MAX + 1)
     }
 

@@ -46,6 +46,7 @@ pub static INFO: SystemInfo = SystemInfo {
     params: Settings::PARAMS,
     commands: commands::COMMANDS,
     charts: &["spared", "ok_percent", "attempts", "queue", "clients_open"],
+    stopwatches: &["failed_after_recovery_ms"],
     guide: console::GUIDE,
     playground: PLAYGROUND,
     ..SystemInfo::of::<Breaker>()

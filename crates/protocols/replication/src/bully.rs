@@ -22,7 +22,7 @@ use faultline_sim::property::LivenessState;
 use faultline_sim::{
     FaultKind, Flight, Latency, Link, Monitor, Network, NodeId, Status, Time, World,
 };
-use faultline_view::{Label, View};
+use faultline_view::View;
 
 use election::LatestElection;
 use events::Narrator;
@@ -194,10 +194,10 @@ impl System for Bully {
         [title.into(), format!("{nodes} nodes{fault_note}")]
     }
 
-    fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Label) {
-        self.election.record(world, node, line);
-        self.takeovers.on_line(world, node, line);
-        self.narrator.on_line(world, node, line);
+    fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &log::Line) {
+        self.election.record(world, node, *line);
+        self.takeovers.on_line(world, node, *line);
+        self.narrator.on_line(world, node, *line);
     }
 
     fn observe(&mut self, world: &World<Node>) {

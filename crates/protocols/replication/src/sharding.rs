@@ -112,6 +112,7 @@ pub static INFO: SystemInfo = SystemInfo {
         "keys_misplaced",
         "load_max_over_mean",
     ],
+    stopwatches: &["move_ms"],
     duration: Span::from_secs(10),
     code: Some(CodeSpec {
         functions: &[
@@ -359,15 +360,19 @@ impl System for Sharding {
     /// The number of nodes that the run can have after these commands. Each `add` may create the
     /// node with the next letter, or the one that it names.
     fn node_count(&self, at_start: u32, placed: &[&str]) -> u32 {
-        let after = |count: u32, text: &&str| match text.strip_prefix("add") {
-            None => count,
-            Some("") => count + 1,
-            Some(name) => {
-                let named = StoreId::all().find(|node| node.to_string() == name.trim());
+        let after = |count: u32, words: Words| match (words.verb(), words.rest()) {
+            ("add", "") => count + 1,
+            ("add", name) => {
+                let named = StoreId::all().find(|node| node.to_string() == name);
                 count.max(named.map_or(0, |node| node.node().0 + 1))
             }
+            _ => count,
         };
-        let count = placed.iter().fold(at_start, after);
+        let count = placed
+            .iter()
+            .copied()
+            .map(Words::split)
+            .fold(at_start, after);
         count.min(u32::from(STORES_MAX) + 1)
     }
 

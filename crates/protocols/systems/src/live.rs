@@ -73,7 +73,7 @@ pub fn overridden(lab: &Lab, param: &str) -> Option<String> {
             let is_forced = lab
                 .commands()
                 .iter()
-                .any(|command| command.text.starts_with("timeout "));
+                .any(|command| command.words().verb() == "timeout");
             is_forced.then(|| "The timeline also forces timeouts, whatever this says.".into())
         }
         _ => None,

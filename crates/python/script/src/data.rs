@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use faultline_runtime::code::{Datum, Entries};
+use faultline_runtime::code::{Datum, Entries, Opaque};
 use malachite_bigint::{BigInt, Sign};
 use rustpython_vm::builtins::{
     PyDict, PyDictRef, PyFloat, PyFrozenSet, PyInt, PyList, PySet, PyStr, PyTuple,
@@ -171,7 +171,9 @@ impl Conversion<'_> {
             return Datum::Float(float.to_f64());
         }
         if depth >= NESTING_MAX {
-            return Datum::Other("a value with lists nested too deeply".into());
+            return Datum::Other(Opaque::Described(
+                "a value with lists nested too deeply".into(),
+            ));
         }
         if let Some(list) = value.downcast_ref::<PyList>() {
             return self.list(&list.borrow_vec(), depth);
@@ -197,12 +199,12 @@ impl Conversion<'_> {
             Reader::Builtin(realm) => system::argument(value, realm),
             Reader::Display => self.display(value, depth),
         };
-        special.unwrap_or_else(|| Datum::Other(describe(value)))
+        special.unwrap_or_else(|| Datum::Other(Opaque::Described(describe(value))))
     }
 
     fn too_large(&mut self) -> Datum {
         self.parts_left = 0;
-        Datum::Other("a value that is too large".into())
+        Datum::Other(Opaque::Described("a value that is too large".into()))
     }
 
     fn list(&mut self, items: &[PyObjectRef], depth: usize) -> Datum {
@@ -238,7 +240,9 @@ impl Conversion<'_> {
                 tuple @ Datum::List(_) if is_display => tuple,
                 Datum::Other(_) if self.parts_left == 0 => return self.too_large(),
                 Datum::List(_) | Datum::Record(_) | Datum::Dict(_) | Datum::Other(_) => {
-                    return Datum::Other("a dict with keys that are not strings or numbers".into());
+                    return Datum::Other(Opaque::Described(
+                        "a dict with keys that are not strings or numbers".into(),
+                    ));
                 }
                 key => key,
             };
@@ -310,10 +314,10 @@ fn integer_datum(int: &BigInt) -> Datum {
         return Datum::Int(int);
     }
     if int.sign() == Sign::Minus {
-        return Datum::Other("an integer below -2^63".into());
+        return Datum::Other(Opaque::IntegerTooLow);
     }
     if int.bits() > 256 {
-        return Datum::Other("an integer above 2^256 - 1".into());
+        return Datum::Other(Opaque::IntegerTooHigh);
     }
     let (_, bytes) = int.to_bytes_be();
     let mut large = [0; 32];

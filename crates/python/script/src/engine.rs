@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_run::outcome::{SeedResult, numbers};
+use faultline_run::outcome::{Numbers, SeedResult};
 use faultline_run::slip::Slip;
 use faultline_run::{
     Engine, ErrorCause, ProgramError, Recorded, RecordedPane, RecordingRequest, Runner, designs,
@@ -196,7 +196,7 @@ impl Python<'_> {
         let pane = |pane| {
             Ok(self
                 .pane(recording, pane, Audience::Search, end(recording), |lab| {
-                    numbers(lab)
+                    Numbers::of(lab)
                 })?
                 .0)
         };

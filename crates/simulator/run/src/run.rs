@@ -116,6 +116,11 @@ impl TimedCommand {
         }
     }
 
+    /// Its verb and arguments.
+    pub fn words(&self) -> Words<'_> {
+        Words::split(&self.text)
+    }
+
     /// Parses the command as a fault; `None` if it is not one of the fault commands that all
     /// systems share.
     pub fn fault(&self, names: Names) -> Option<Result<Fault, CommandError>> {

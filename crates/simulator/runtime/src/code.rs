@@ -91,8 +91,8 @@ pub enum Datum {
     Record(Vec<(String, Datum)>),
     /// A dictionary with string or numeric keys, in insertion order.
     Dict(Entries),
-    /// The type name of a value that cannot be passed, such as "function".
-    Other(String),
+    /// A value that cannot be passed.
+    Other(Opaque),
     /// An object created by a built-in. It can be passed only to built-ins.
     #[serde(skip)]
     Object(ObjectRef),
@@ -113,6 +113,29 @@ pub enum Datum {
     /// sets are reported as lists, and objects as dictionaries of their attributes.
     #[serde(skip)]
     Shown(Name),
+}
+
+/// The little that is known of a value that cannot be passed.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Opaque {
+    /// An integer of more than 256 bits.
+    IntegerTooHigh,
+    /// An integer below -2^63.
+    IntegerTooLow,
+    /// A JSON number that is out of range, as it was written.
+    Numeral(String),
+    /// Anything else, as a phrase such as "a set".
+    Described(String),
+}
+
+impl fmt::Display for Opaque {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::IntegerTooHigh => "an integer above 2^256 - 1",
+            Self::IntegerTooLow => "an integer below -2^63",
+            Self::Numeral(text) | Self::Described(text) => text,
+        })
+    }
 }
 
 /// A name that a system provides. The alias hides the reference from serde's derive, which would
@@ -136,7 +159,7 @@ impl Datum {
             Datum::List(_) => "a list".into(),
             Datum::Record(_) => "a record".into(),
             Datum::Dict(_) | Datum::Kept(..) | Datum::Shown(_) => "a dict".into(),
-            Datum::Other(kind) => kind.clone(),
+            Datum::Other(opaque) => opaque.to_string(),
             Datum::Object(object) => format!("a {}", object.0.kind()),
             Datum::Function(_) | Datum::Builtin(_) => "a function".into(),
         }

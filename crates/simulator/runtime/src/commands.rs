@@ -141,6 +141,47 @@ pub enum Command<C> {
     Later(String),
 }
 
+/// The kind of a fault command. Unlike its [`Fault`], it can be read without the nodes' names.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum FaultVerb {
+    /// Crashes a node.
+    Crash,
+    /// Restarts a node.
+    Restart,
+    /// Pauses a node.
+    Pause,
+    /// Resumes a paused node.
+    Resume,
+    /// Partitions the network.
+    Partition,
+    /// Cuts a link in one direction.
+    Cut,
+    /// Repairs partitions and cut links.
+    Heal,
+    /// Changes a node's speed.
+    Slow,
+    /// Changes the rate of a node's clock.
+    Clock,
+    /// Shifts a node's clock.
+    Offset,
+    /// Sets the share of messages that are lost.
+    Loss,
+    /// Sets the share of messages that are duplicated.
+    Duplication,
+    /// Sets the latency of every message.
+    Latency,
+    /// Drops one message.
+    Drop,
+    /// Duplicates one message.
+    Duplicate,
+    /// Holds one message back.
+    Hold,
+    /// Delivers one message at once.
+    Deliver,
+    /// Delays one message.
+    Delay,
+}
+
 /// The words of a command.
 #[derive(Clone, Copy, Debug)]
 pub struct Words<'a> {
@@ -170,11 +211,52 @@ impl<'a> Words<'a> {
                 excerpt(text)
             )));
         }
+        Ok(Self::split(text))
+    }
+
+    /// Like [`new`](Self::new), for looking at a command that is not about to be applied.
+    pub fn split(text: &'a str) -> Self {
+        let text = text.trim();
         let (verb, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
-        Ok(Self {
+        Self {
             verb,
             rest: rest.trim(),
+        }
+    }
+
+    /// The kind of fault command that the verb names, if any.
+    pub fn fault_verb(&self) -> Option<FaultVerb> {
+        Some(match self.verb {
+            "crash" | "kill" | "fail" => FaultVerb::Crash,
+            "restart" | "start" => FaultVerb::Restart,
+            "pause" => FaultVerb::Pause,
+            "resume" => FaultVerb::Resume,
+            "partition" => FaultVerb::Partition,
+            "cut" => FaultVerb::Cut,
+            "heal" => FaultVerb::Heal,
+            "slow" => FaultVerb::Slow,
+            "clock" => FaultVerb::Clock,
+            "offset" => FaultVerb::Offset,
+            "loss" => FaultVerb::Loss,
+            "duplication" => FaultVerb::Duplication,
+            "latency" => FaultVerb::Latency,
+            "drop" => FaultVerb::Drop,
+            "duplicate" => FaultVerb::Duplicate,
+            "hold" => FaultVerb::Hold,
+            "deliver" => FaultVerb::Deliver,
+            "delay" => FaultVerb::Delay,
+            _ => return None,
         })
+    }
+
+    /// Whether this is a fault command of that kind.
+    pub fn is(&self, verb: FaultVerb) -> bool {
+        self.fault_verb() == Some(verb)
+    }
+
+    /// The minimum and maximum of a valid `latency` command.
+    pub fn latency(&self) -> Option<(Span, Span)> {
+        self.is(FaultVerb::Latency).then(|| latency(self).ok())?
     }
 
     /// The first word.
@@ -294,26 +376,25 @@ impl Names<'_> {
 /// # Errors
 /// An argument is invalid. The message says what is allowed.
 pub fn read_fault(words: &Words, names: Names) -> Option<Result<Fault, CommandError>> {
-    let read = match words.verb() {
-        "crash" | "kill" | "fail" => only_node(words, names).map(|node| Fault::Crash { node }),
-        "restart" | "start" => restart(words, names),
-        "pause" => only_node(words, names).map(|node| Fault::Pause { node }),
-        "resume" => only_node(words, names).map(|node| Fault::Resume { node }),
-        "partition" => partition(words, names),
-        "cut" => cut(words, names),
-        "heal" => words.arguments::<0>("heal").map(|_| Fault::Heal),
-        "slow" => speed(words, names).map(|(node, factor)| Fault::Slow { node, factor }),
-        "clock" => speed(words, names).map(|(node, factor)| Fault::Clock { node, factor }),
-        "offset" => offset(words, names),
-        "loss" => percentage(words).map(|percent| Fault::Loss { percent }),
-        "duplication" => percentage(words).map(|percent| Fault::Duplicate { percent }),
-        "latency" => latency(words),
-        "drop" => message(words, names, MessageAction::Drop),
-        "duplicate" => message(words, names, MessageAction::Duplicate),
-        "hold" => message(words, names, MessageAction::HOLD),
-        "deliver" => message(words, names, MessageAction::DELIVER),
-        "delay" => delay(words, names),
-        _ => return None,
+    let read = match words.fault_verb()? {
+        FaultVerb::Crash => only_node(words, names).map(|node| Fault::Crash { node }),
+        FaultVerb::Restart => restart(words, names),
+        FaultVerb::Pause => only_node(words, names).map(|node| Fault::Pause { node }),
+        FaultVerb::Resume => only_node(words, names).map(|node| Fault::Resume { node }),
+        FaultVerb::Partition => partition(words, names),
+        FaultVerb::Cut => cut(words, names),
+        FaultVerb::Heal => words.arguments::<0>("heal").map(|_| Fault::Heal),
+        FaultVerb::Slow => speed(words, names).map(|(node, factor)| Fault::Slow { node, factor }),
+        FaultVerb::Clock => speed(words, names).map(|(node, factor)| Fault::Clock { node, factor }),
+        FaultVerb::Offset => offset(words, names),
+        FaultVerb::Loss => percentage(words).map(|percent| Fault::Loss { percent }),
+        FaultVerb::Duplication => percentage(words).map(|percent| Fault::Duplicate { percent }),
+        FaultVerb::Latency => latency(words).map(|(min, max)| Fault::Latency { min, max }),
+        FaultVerb::Drop => message(words, names, MessageAction::Drop),
+        FaultVerb::Duplicate => message(words, names, MessageAction::Duplicate),
+        FaultVerb::Hold => message(words, names, MessageAction::HOLD),
+        FaultVerb::Deliver => message(words, names, MessageAction::DELIVER),
+        FaultVerb::Delay => delay(words, names),
     };
     Some(read)
 }
@@ -560,7 +641,7 @@ fn percentage(words: &Words) -> Result<f64, CommandError> {
     number(text, words.verb(), (0.0, 100.0), " percent")
 }
 
-fn latency(words: &Words) -> Result<Fault, CommandError> {
+fn latency(words: &Words) -> Result<(Span, Span), CommandError> {
     let bad = || {
         CommandError(format!(
             "latency '{}' is not allowed; use {} such as 5-15ms, at most {SPAN_MAX}",
@@ -580,7 +661,7 @@ fn latency(words: &Words) -> Result<Fault, CommandError> {
     if min > max || max > SPAN_MAX {
         return Err(bad());
     }
-    Ok(Fault::Latency { min, max })
+    Ok((min, max))
 }
 
 fn message(words: &Words, names: Names, action: MessageAction) -> Result<Fault, CommandError> {

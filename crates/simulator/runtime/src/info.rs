@@ -26,6 +26,8 @@ pub struct SystemInfo {
     pub metrics: &'static [MetricSpec],
     /// Names in `metrics` of those that are worth a chart over time, best first.
     pub charts: &'static [&'static str],
+    /// Names in `metrics` of the durations that may still be counting when a run ends.
+    pub stopwatches: &'static [&'static str],
     /// The metrics by which learners' designs are compared, the main score first; empty if the
     /// system has no designs.
     pub compares: &'static [&'static str],
@@ -60,6 +62,7 @@ impl SystemInfo {
             commands: &[],
             metrics: S::METRICS,
             charts: &[],
+            stopwatches: &[],
             compares: &[],
             busy: &[],
             duration: Span::from_secs(30),

@@ -70,6 +70,13 @@ pub struct PlacedCommand {
     pub refused: Option<String>,
 }
 
+impl PlacedCommand {
+    /// Its verb and arguments.
+    pub fn words(&self) -> Words<'_> {
+        Words::split(&self.text)
+    }
+}
+
 /// Why a command was refused, with what is allowed instead.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{0}")]

@@ -57,14 +57,6 @@ fn use_one_of(names: &str) -> String {
     }
 }
 
-fn not_allowed(name: &str, given: &str, allowed: &str) -> String {
-    match (name, given) {
-        // `design::mistake` puts its whole message in `allowed`, so show that unchanged.
-        (DESIGN, "") => allowed.to_owned(),
-        _ => format!("'{given}' is not allowed; use {allowed}"),
-    }
-}
-
 /// An invalid parameter name or value. The message says what was given and what is allowed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ParamError {
@@ -77,7 +69,7 @@ pub enum ParamError {
         allowed: String,
     },
     /// The value is of the wrong type or outside the range.
-    #[error("{name}: {}", not_allowed(.name, .given, .allowed))]
+    #[error("{name}: '{given}' is not allowed; use {allowed}")]
     NotAllowed {
         /// The parameter's name.
         name: &'static str,
@@ -86,6 +78,9 @@ pub enum ParamError {
         /// The allowed values, in words.
         allowed: String,
     },
+    /// The design cannot be read, or breaks a rule; holds the message.
+    #[error("{DESIGN}: {0}")]
+    Design(String),
 }
 
 impl ParamKind {

@@ -207,7 +207,7 @@ pub mod suite {
 pub mod sweep {
     pub use faultline_sweeps::{
         Curves, Field, Form, Metric, Numbers, Plan, SeedResult, StepSweep, Stop, Sweep, SweepError,
-        is_metric, metrics, numbers, perform,
+        metrics, perform,
     };
 }
 

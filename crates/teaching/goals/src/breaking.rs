@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use faultline_run::TimedCommand;
 use faultline_sim::{Span, Time};
+use faultline_systems::commands::{FaultVerb, Words};
 use serde::{Deserialize, Serialize};
 
 use crate::board::{Board, Offer, Verdict};
@@ -197,7 +198,7 @@ impl Breaking {
 }
 
 pub(crate) fn is_partition(command: &str) -> bool {
-    command.starts_with("partition ")
+    Words::split(command).is(FaultVerb::Partition)
 }
 
 impl Game for Breaking {

@@ -5,6 +5,7 @@ use faultline_curriculum::puzzle::{Attempt, Puzzle};
 use faultline_run::{Run, TimedCommand};
 use faultline_sim::{FaultKind, Span, Time};
 use faultline_systems::Lab;
+use faultline_systems::commands::FaultVerb;
 use faultline_view::arrangement::Shown;
 
 use crate::checklist::{Checklist, Item, When};
@@ -126,14 +127,14 @@ pub fn judge_puzzle(puzzle: &Puzzle, session: &dyn GoalSession) -> Option<Attemp
 
 /// Menus for these kinds of fault, and a button for each fault of the solution that has no menu.
 fn rules(kinds: &[FaultKind], solution: &[&TimedCommand]) -> Vec<Rule> {
-    const WITHOUT_MENU: [&str; 7] = [
-        "cut",
-        "loss",
-        "latency",
-        "duplication",
-        "slow",
-        "clock",
-        "offset",
+    const WITHOUT_MENU: [FaultVerb; 7] = [
+        FaultVerb::Cut,
+        FaultVerb::Loss,
+        FaultVerb::Latency,
+        FaultVerb::Duplication,
+        FaultVerb::Slow,
+        FaultVerb::Clock,
+        FaultVerb::Offset,
     ];
     let verbs = kinds.iter().flat_map(|kind| match kind {
         FaultKind::Crash => &[Verb::Crash, Verb::Restart][..],
@@ -145,9 +146,9 @@ fn rules(kinds: &[FaultKind], solution: &[&TimedCommand]) -> Vec<Rule> {
         FaultKind::Empty => &[Verb::Wipe],
         FaultKind::Slow | FaultKind::Clock | FaultKind::Offset => &[],
     });
-    let commands = solution.iter().map(|fault| &fault.text);
-    let buttons = commands
-        .filter(|command| WITHOUT_MENU.iter().any(|verb| command.starts_with(verb)))
+    let buttons = (solution.iter())
+        .filter(|fault| WITHOUT_MENU.iter().any(|verb| fault.words().is(*verb)))
+        .map(|fault| &fault.text)
         .map(|command| Grant::Command {
             command: command.clone(),
             label: command.clone(),

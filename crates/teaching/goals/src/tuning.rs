@@ -7,6 +7,7 @@ use faultline_curriculum::theory::prediction;
 use faultline_run::{Panes, Run, TimedCommand};
 use faultline_sim::Time;
 use faultline_systems::Values;
+use faultline_systems::commands::FaultVerb;
 use serde::{Deserialize, Serialize};
 
 use crate::Goal;
@@ -56,7 +57,9 @@ impl Trial {
         let crashes = self
             .commands
             .iter()
-            .filter(|command| command.text.starts_with("crash "));
+            .map(|command| command.words())
+            // Without a node, `fail` is the circuit breaker's own command.
+            .filter(|words| words.is(FaultVerb::Crash) && !words.rest().is_empty());
         (crashes.count(), self.commands.len() + self.params.len())
     }
 }

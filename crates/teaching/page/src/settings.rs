@@ -2,6 +2,7 @@
 
 mod actions;
 mod caveat;
+mod command;
 pub(crate) mod latency;
 mod setting;
 mod timeline;
@@ -12,6 +13,7 @@ use faultline_systems::{ParamSpec, live};
 
 use crate::panes;
 pub use actions::{actions, removable_nodes};
+pub(crate) use command::SettingCommand;
 pub use setting::{Change, Key, Setting, value_label};
 pub(crate) use timeline::is_opening_setting;
 pub use timeline::{failed_commands, later_commands};

@@ -38,7 +38,7 @@ use std::rc::Rc;
 
 use faultline_curriculum::{Course, Lesson};
 use faultline_run::error::listed;
-use faultline_run::outcome::{Measured, SeedResult};
+use faultline_run::outcome::SeedResult;
 use faultline_run::placing::{self, Placed, Refusal, SessionPane, place_on};
 use faultline_run::{Pane, Panes, Run, RunError, SETTLE_EVENTS, TimedCommand, with_overrides};
 use faultline_sim::{Span, Time};
@@ -430,10 +430,9 @@ impl Session {
             (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
         })
     }
-}
 
-impl Measured for Session {
-    fn measure(&self) -> SeedResult {
+    /// The numbers of all panes at the cursor.
+    pub fn measure(&self) -> SeedResult {
         let panes = 0..self.pane_count();
         SeedResult::at(self.seed(), panes.map(|pane| self.lab(pane)))
     }

@@ -7,7 +7,6 @@ use std::sync::OnceLock;
 
 use faultline_curriculum::fragment;
 use faultline_curriculum::theory::prediction;
-use faultline_run::outcome::{early_end, is_metric};
 use faultline_run::{LinkError, RecordingPane, RecordingRequest, Run};
 use faultline_session::fitted_to_cluster;
 use faultline_systems::theory::Prediction;
@@ -185,9 +184,9 @@ impl Curves {
 
     /// Takes a run's metrics, or the reason why it has none.
     pub fn record(&mut self, run: usize, mut result: Result<Numbers, String>) {
-        if let Ok(numbers) = &mut result {
-            numbers.retain(|(name, _)| is_always_kept(name) || name == self.metric_of(run));
-            numbers.shrink_to_fit();
+        if let Ok(Numbers { metrics, .. }) = &mut result {
+            metrics.retain(|(name, _)| is_always_kept(name) || name == self.metric_of(run));
+            metrics.shrink_to_fit();
         }
         self.results[run] = Some(result);
     }
@@ -232,7 +231,7 @@ impl Curves {
     /// A run's seed and its value of a metric.
     pub(crate) fn sample(&self, run: usize, metric: &str) -> Option<(u64, f64)> {
         let numbers = self.results[run].as_ref()?.as_ref().ok()?;
-        let value = numbers.iter().find(|(name, _)| name == metric)?.1.value();
+        let value = numbers.get(metric)?.value();
         value
             .is_finite()
             .then(|| (self.coordinates_of(run).2, value))
@@ -242,7 +241,7 @@ impl Curves {
     pub(crate) fn unfinished_run(&self, run: usize) -> Option<Unfinished> {
         let seed = self.coordinates_of(run).2;
         match self.results[run].as_ref()? {
-            Ok(numbers) => Some(Unfinished::of(seed, early_end(numbers)?)),
+            Ok(numbers) => Some(Unfinished::of(seed, numbers.early_end.clone()?)),
             Err(reason) => Some(Unfinished {
                 seed,
                 at: None,
@@ -309,7 +308,7 @@ impl Curves {
 /// Whether a metric is stored even when it is not plotted. Per-node metrics are not, since there
 /// may be thousands.
 fn is_always_kept(metric: &str) -> bool {
-    !metric.contains('.') || !is_metric(metric)
+    !metric.contains('.')
 }
 
 fn commands(run: &Run) -> Vec<(u64, String)> {

@@ -3,6 +3,7 @@
 use faultline_run::{Panes, Run, TimedCommand};
 use faultline_session::Session;
 use faultline_sim::{Span, Time};
+use faultline_systems::commands::FaultVerb;
 use faultline_systems::{
     MetricSpec, MetricValue, ParamSpec, SystemInfo, Value, designs, first_sweep,
 };
@@ -194,7 +195,7 @@ impl Form {
     fn is_overridden(&self, param: &str) -> bool {
         let mut commands = self.first.run.commands.iter();
         param == "latency"
-            && commands.any(|command| command.at == 0 && command.text.starts_with("latency "))
+            && commands.any(|command| command.at == 0 && command.words().is(FaultVerb::Latency))
     }
 
     fn vary(&mut self, param: Field, values: Field, text: &str) {

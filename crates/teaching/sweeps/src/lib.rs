@@ -47,7 +47,7 @@ use litemap::LiteMap;
 
 use crate::statistics::{Summary, summarise};
 
-pub use faultline_run::outcome::{Numbers, SeedResult, is_metric, numbers};
+pub use faultline_run::outcome::{Numbers, SeedResult};
 
 /// The cost of starting a run, measured in simulated events.
 const START_EVENTS: u64 = 200;
@@ -69,8 +69,8 @@ pub fn metrics(outcomes: &[SeedResult], pane: usize) -> Vec<Metric> {
     let mut names: Vec<&str> = Vec::new();
     let mut values: LiteMap<&str, Vec<(u64, Number)>> = LiteMap::new();
     for outcome in outcomes {
-        let numbers = outcome.panes.get(pane).into_iter().flatten();
-        for (name, number) in numbers.filter(|(name, _)| is_metric(name)) {
+        let numbers = outcome.panes.get(pane).into_iter();
+        for (name, number) in numbers.flat_map(|numbers| &numbers.metrics) {
             let seen = values.entry(name).or_default();
             if seen.is_empty() {
                 names.push(name);

@@ -9,7 +9,7 @@ use faultline_sim::Time;
 use faultline_systems::text::grouped;
 use faultline_systems::{SystemInfo, find};
 
-use crate::{Curves, Numbers, Plan, SweepError, numbers};
+use crate::{Curves, Numbers, Plan, SweepError};
 
 /// The most events of one run.
 const MAX_EVENTS: u64 = 200_000_000;
@@ -40,7 +40,7 @@ pub fn perform(
     let has_ended = lab
         .seek(Time::from_nanos(request.until), MAX_EVENTS)
         .reached;
-    has_ended.then(|| numbers(&lab)).ok_or_else(too_long)
+    has_ended.then(|| Numbers::of(&lab)).ok_or_else(too_long)
 }
 
 fn too_long() -> SweepError {
@@ -101,7 +101,7 @@ impl Curves {
         session.play(recorded).map_err(SweepError::of)?;
         let has_ended = session.settle(MAX_EVENTS).reached;
         has_ended
-            .then(|| numbers(session.lab(0)))
+            .then(|| Numbers::of(session.lab(0)))
             .ok_or_else(too_long)
     }
 }

@@ -295,10 +295,7 @@ impl Curves {
         };
         if self.plan.caption().is_empty() {
             text += &self.describe_commands();
-            // A metric that measures elapsed time "so far" may still be counting when the run ends.
-            let is_stopwatch = |spec: &MetricSpec| {
-                ["ms", "rounds"].contains(&spec.unit) && spec.help.contains("so far")
-            };
+            let is_stopwatch = |spec: &MetricSpec| self.system.stopwatches.contains(&spec.name);
             if self.metric_spec().is_some_and(is_stopwatch) {
                 text += " If a run ends first, it counts only the time so far.";
             }

@@ -333,8 +333,9 @@ fn object(object: impl Object) -> Datum {
 fn buy(program: &mut dyn Caller, kind: Kind, command: &str) -> Given {
     let bought = look(program, |lab| {
         let commands = lab.program_commands().into_iter();
-        let is_kind = |text: &str| text.split(' ').next() == Some(kind.name());
-        commands.filter(|command| is_kind(&command.text)).count()
+        commands
+            .filter(|command| command.words().verb() == kind.name())
+            .count()
     })?;
     if bought == MACHINES_MAX {
         let kind = kind.name();

@@ -390,7 +390,7 @@ fn first_unstorable(changes: &Datum) -> Option<String> {
         Datum::Dict(entries) => entries
             .iter()
             .find_map(|(_, value)| first_unstorable(value)),
-        Datum::Other(description) => Some(description.clone()),
+        Datum::Other(opaque) => Some(opaque.to_string()),
         _ => None,
     }
 }

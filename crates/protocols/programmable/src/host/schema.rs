@@ -1,6 +1,6 @@
 //! The schema of each response, and the meaning of its error code.
 
-use faultline_runtime::code::Datum;
+use faultline_runtime::code::{Datum, Opaque};
 use faultline_runtime::text::listed;
 
 use super::Profile;
@@ -164,7 +164,11 @@ pub fn has_only(field: Option<&str>, response: &Body, settings: &Settings) -> Re
     }
     match response.get("msg_id") {
         None | Some(Datum::Int(_) | Datum::Large(_)) => Ok(()),
-        Some(Datum::Other(digits)) if digits.bytes().all(|byte| byte.is_ascii_digit()) => Ok(()),
+        Some(Datum::Other(Opaque::Numeral(digits)))
+            if digits.bytes().all(|byte| byte.is_ascii_digit()) =>
+        {
+            Ok(())
+        }
         Some(_) if settings.is_lax => Ok(()),
         Some(_) => Err("msg_id must be a whole number, or else be left out".into()),
     }

@@ -1,12 +1,12 @@
 //! Message bodies as JSON.
 //!
-//! An integer beyond 64 bits keeps its digits, as a [`Datum::Other`]. Rounding it to a float would
+//! An integer beyond 64 bits keeps its digits, as an [`Opaque::Numeral`]. Rounding it to a float would
 //! make distinct 128-bit IDs look like duplicates.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Display, Formatter};
 
-use faultline_runtime::code::{Datum, Entries};
+use faultline_runtime::code::{Datum, Entries, Opaque};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
@@ -47,11 +47,11 @@ fn read_value(value: &RawValue, depth: usize) -> Result<Datum, String> {
         _ if text.contains(['.', 'e', 'E']) => {
             // Unlike serde_json, the standard library rounds correctly.
             let number = text.parse().ok().filter(|number: &f64| number.is_finite());
-            number.map_or_else(|| Datum::Other(text.into()), Datum::Float)
+            number.map_or_else(|| Datum::Other(Opaque::Numeral(text.into())), Datum::Float)
         }
         _ => text
             .parse()
-            .map_or_else(|_| Datum::Other(text.into()), Datum::Int),
+            .map_or_else(|_| Datum::Other(Opaque::Numeral(text.into())), Datum::Int),
     })
 }
 

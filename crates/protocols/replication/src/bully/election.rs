@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::{NodeId, Status, Time, World};
 
-use super::log;
+use super::log::Line;
 use super::process::Node;
 
 /// Only this many of the latest steps are kept.
@@ -60,23 +60,25 @@ impl LatestElection {
         self.sent = [0; 3];
     }
 
-    pub fn record(&mut self, world: &World<Node>, node: NodeId, line: &str) {
+    pub fn record(&mut self, world: &World<Node>, node: NodeId, line: Line) {
         let higher = || (node.0 + 1..world.node_count()).map(NodeId);
-        let challenger = line.strip_prefix(log::CHALLENGED);
-        if let Some(number) = challenger.and_then(|number| number.parse::<u32>().ok()) {
-            self.add(world, Kind::Ok, NodeId(number - 1), &mut [node].into_iter());
-        } else if line == log::STARTS && higher().next().is_some() {
-            self.add(world, Kind::Election, node, &mut higher());
-        } else if line == log::LEADS {
-            if higher().next().is_some() {
-                self.add(world, Kind::OkTimeout, node, &mut [].into_iter());
+        match line {
+            Line::ChallengedBy(challenger) => {
+                self.add(world, Kind::Ok, challenger, &mut [node].into_iter())
             }
-            let mut others = world.ids().filter(|other| *other != node);
-            self.add(world, Kind::Coordinator, node, &mut others);
-        } else if line == log::RESTARTS {
-            self.add(world, Kind::CoordinatorTimeout, node, &mut [].into_iter());
-        } else if line.ends_with(log::LEADER_IS_DOWN) {
-            self.add(world, Kind::PingTimeout, node, &mut [].into_iter());
+            Line::Starts if higher().next().is_some() => {
+                self.add(world, Kind::Election, node, &mut higher())
+            }
+            Line::Leads => {
+                if higher().next().is_some() {
+                    self.add(world, Kind::OkTimeout, node, &mut [].into_iter());
+                }
+                let mut others = world.ids().filter(|other| *other != node);
+                self.add(world, Kind::Coordinator, node, &mut others);
+            }
+            Line::Restarts => self.add(world, Kind::CoordinatorTimeout, node, &mut [].into_iter()),
+            Line::LeaderIsDown(_) => self.add(world, Kind::PingTimeout, node, &mut [].into_iter()),
+            _ => {}
         }
     }
 

@@ -4,8 +4,9 @@ use faultline_runtime::journal::Journal;
 use faultline_runtime::panels::seconds;
 use faultline_sim::{NodeId, Time, World};
 
+use super::log::Line;
 use super::process::{Node, id};
-use super::{Role, leaders, log, role};
+use super::{Role, leaders, role};
 
 #[derive(Clone, Default)]
 pub(super) struct Narrator {
@@ -18,21 +19,15 @@ pub(super) struct Narrator {
 impl Narrator {
     /// Narrates a node's log line. Elections that are set off by another election are left out,
     /// since there are dozens.
-    pub fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &str) {
-        let other = |ending: &str| line.strip_suffix(ending)?.split(' ').nth(1);
+    pub fn on_line(&mut self, world: &World<Node>, node: NodeId, line: Line) {
         let has_restarted = world.now() > Time::ZERO && world.node(node).started_at == world.now();
-        let reason = if let Some(other) = other(log::LEADER_IS_DOWN) {
-            format!("gets no reply from node {other}")
-        } else if let Some(other) = other(log::IS_BACK) {
-            format!("finds that node {other} is back")
-        } else if let Some(other) = other(log::DOES_NOT_LEAD) {
-            format!("finds that node {other} no longer leads")
-        } else if line == log::RESTARTS {
-            "hears of no winner in time".to_owned()
-        } else if line == log::STARTS && has_restarted {
-            "remembers no leader".to_owned()
-        } else {
-            return;
+        let reason = match line {
+            Line::LeaderIsDown(other) => format!("gets no reply from node {}", id(other)),
+            Line::IsBack(other) => format!("finds that node {} is back", id(other)),
+            Line::DoesNotLead(other) => format!("finds that node {} no longer leads", id(other)),
+            Line::Restarts => "hears of no winner in time".to_owned(),
+            Line::Starts if has_restarted => "remembers no leader".to_owned(),
+            _ => return,
         };
         self.agreed = None;
         self.journal.tell(

@@ -1,36 +1,48 @@
-//! The nodes' log lines, in the workshop's wording. The sequence diagram and the latest events are
-//! built from them.
+//! The nodes' log lines. The sequence diagram and the latest events are built from them.
+
+use std::fmt::{self, Display};
 
 use faultline_sim::NodeId;
 
 use super::process::id;
 
-pub const STARTS: &str = "Initiating Election...";
-pub const LEADS: &str = "I am the LEADER 👑";
-pub const RESTARTS: &str = "Election timed out. Restarting...";
-/// Followed by the challenger's ID.
-pub const CHALLENGED: &str = "Received Election from Node ";
-/// In a log line, this text and the next two constants come after the other node's ID.
-pub const LEADER_IS_DOWN: &str = "is DOWN. Starting election...";
-pub const IS_BACK: &str = "is back. Starting election...";
-pub const DOES_NOT_LEAD: &str = "does not lead. Starting election...";
-
-pub fn challenged_by(node: NodeId) -> String {
-    format!("{CHALLENGED}{}", id(node))
+/// An event in a node's log.
+#[derive(Clone, Copy, Debug)]
+pub enum Line {
+    /// The node starts an election.
+    Starts,
+    /// The node declares itself leader.
+    Leads,
+    /// No winner was announced in time.
+    Restarts,
+    /// A lower node has called an election.
+    ChallengedBy(NodeId),
+    /// Another node has announced that it leads.
+    NewLeader(NodeId),
+    /// The leader has not answered a ping.
+    LeaderIsDown(NodeId),
+    /// A higher node answers again.
+    IsBack(NodeId),
+    /// The supposed leader says that it does not lead.
+    DoesNotLead(NodeId),
 }
 
-pub fn new_leader(leader: NodeId) -> String {
-    format!("New Leader: {}", id(leader))
-}
-
-pub fn leader_is_down(leader: NodeId) -> String {
-    format!("Leader {} {LEADER_IS_DOWN}", id(leader))
-}
-
-pub fn is_back(node: NodeId) -> String {
-    format!("Node {} {IS_BACK}", id(node))
-}
-
-pub fn does_not_lead(node: NodeId) -> String {
-    format!("Node {} {DOES_NOT_LEAD}", id(node))
+/// The workshop's wording.
+impl Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Self::Starts => f.write_str("Initiating Election..."),
+            Self::Leads => f.write_str("I am the LEADER 👑"),
+            Self::Restarts => f.write_str("Election timed out. Restarting..."),
+            Self::ChallengedBy(node) => write!(f, "Received Election from Node {}", id(node)),
+            Self::NewLeader(node) => write!(f, "New Leader: {}", id(node)),
+            Self::LeaderIsDown(node) => {
+                write!(f, "Leader {} is DOWN. Starting election...", id(node))
+            }
+            Self::IsBack(node) => write!(f, "Node {} is back. Starting election...", id(node)),
+            Self::DoesNotLead(node) => {
+                write!(f, "Node {} does not lead. Starting election...", id(node))
+            }
+        }
+    }
 }

@@ -7,6 +7,7 @@ use faultline_sim::{NodeId, Span, Time};
 use faultline_view::picture::{Block, either, figure, text};
 use faultline_view::{Label, Panel, Tone, View};
 
+use super::log::Line;
 use super::process::id;
 use super::{Bully, Summary, charts, leaders, mechanism};
 
@@ -16,9 +17,9 @@ const COLOURS: [u8; 7] = [0, 1, 3, 2, 4, 5, 7];
 const LOG_ROWS: usize = 8;
 
 pub(super) fn view(run: &Scene<Bully>) -> View {
-    let row = |(at, node, line): &(Time, NodeId, Label)| {
+    let row = |(at, node, line): &(Time, NodeId, Line)| {
         let at = format!("{:.2}", at.as_secs_f64());
-        [at.into(), run.name(*node), line.clone()]
+        [at.into(), run.name(*node), line.to_string().into()]
     };
     let columns = [("time (s)", true), ("node", false), ("event", false)];
     let earlier = run.log().len().saturating_sub(LOG_ROWS);

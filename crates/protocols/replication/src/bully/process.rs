@@ -36,9 +36,8 @@ use std::convert::Infallible;
 
 use faultline_derive::Payload;
 use faultline_sim::{NodeId, Outbox, Process, Span, Time, TimerId};
-use faultline_view::Label;
 
-use super::log;
+use super::log::Line;
 use super::settings::{PollsAsk, Settings};
 
 /// The three messages of an election, and the two of the failure detector.
@@ -109,7 +108,7 @@ impl Node {
     /// Rule 1.
     fn hold_election(&mut self, out: &mut Outbox<'_, Self>) {
         self.end_election(out);
-        out.log(log::STARTS);
+        out.log(Line::Starts);
         out.count("elections", 1);
         // A leader stays in office until a higher node answers.
         if self.leader != Some(out.me()) {
@@ -130,7 +129,7 @@ impl Node {
     fn become_leader(&mut self, out: &mut Outbox<'_, Self>) {
         self.end_election(out);
         self.leader = Some(out.me());
-        out.log(log::LEADS);
+        out.log(Line::Leads);
         for node in out.others() {
             out.send(node, Message::Coordinator);
         }
@@ -138,7 +137,7 @@ impl Node {
 
     fn follow(&mut self, leader: NodeId, out: &mut Outbox<'_, Self>) {
         if self.leader != Some(leader) || self.in_election() {
-            out.log(log::new_leader(leader));
+            out.log(Line::NewLeader(leader));
         }
         self.end_election(out);
         self.leader = Some(leader);
@@ -190,7 +189,7 @@ impl Process for Node {
     type Timer = Timer;
     type Disk = ();
     type Command = Infallible;
-    type Line = Label;
+    type Line = Line;
 
     fn boot(_settings: &Settings, _id: NodeId) -> Self {
         Self::default()
@@ -210,7 +209,7 @@ impl Process for Node {
         match message {
             // Rule 2.
             Message::Election => {
-                out.log(log::challenged_by(from));
+                out.log(Line::ChallengedBy(from));
                 out.send(from, Message::Answer);
                 if !self.in_election() {
                     self.hold_election(out);
@@ -244,14 +243,14 @@ impl Process for Node {
             Message::PollReply { poll, .. } if poll != self.polls || self.in_election() => {}
             // A leader polls only higher nodes, so one of those is back.
             Message::PollReply { .. } if self.leader == Some(out.me()) => {
-                out.log(log::is_back(from));
+                out.log(Line::IsBack(from));
                 self.hold_election(out);
             }
             Message::PollReply { leads, .. } => {
                 if let Some(timer) = self.poll_timeout.take() {
                     out.cancel_timer(timer);
                     if !leads && out.config().polls_ask == PollsAsk::Leadership {
-                        out.log(log::does_not_lead(from));
+                        out.log(Line::DoesNotLead(from));
                         self.hold_election(out);
                     }
                 }
@@ -265,13 +264,13 @@ impl Process for Node {
             Timer::PollTimeout => {
                 self.poll_timeout = None;
                 if let Some(leader) = self.leader {
-                    out.log(log::leader_is_down(leader));
+                    out.log(Line::LeaderIsDown(leader));
                 }
                 self.hold_election(out);
             }
             Timer::AnswerTimeout => self.become_leader(out),
             Timer::CoordinatorTimeout => {
-                out.log(log::RESTARTS);
+                out.log(Line::Restarts);
                 self.hold_election(out);
             }
         }

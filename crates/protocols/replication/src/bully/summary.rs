@@ -3,8 +3,9 @@
 use faultline_runtime::{Lab, Latest, Scene};
 use faultline_sim::{NodeId, Span, Time, World};
 
+use super::log::Line;
 use super::process::{Node, id};
-use super::{Bully, leaders, log};
+use super::{Bully, leaders};
 
 /// The election of a leader after a period without one. Internal: it may change in any release.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -44,10 +45,12 @@ pub(super) struct Takeovers {
 }
 
 impl Takeovers {
-    pub fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &str) {
+    pub fn on_line(&mut self, world: &World<Node>, node: NodeId, line: Line) {
         match line {
-            log::STARTS => self.last_election = Some(world.now()),
-            log::LEADS => self.false_alarms += u64::from(world.running().any(|other| other > node)),
+            Line::Starts => self.last_election = Some(world.now()),
+            Line::Leads => {
+                self.false_alarms += u64::from(world.running().any(|other| other > node))
+            }
             _ => {}
         }
     }

@@ -84,9 +84,10 @@ fn violation_in_results_view(found: String) -> Violation {
 /// The keys that the scenario looks up, and when.
 fn samples(lab: &Lab) -> Vec<(Time, String)> {
     let commands = lab.commands().into_iter();
-    let keys = commands
-        .filter_map(|command| Some((command.at, command.text.strip_prefix("lookup ")?.into())));
-    keys.collect()
+    let lookups = commands.filter(|command| command.words().verb() == "lookup");
+    lookups
+        .map(|command| (command.at, command.words().rest().into()))
+        .collect()
 }
 
 fn deterministic(lab: &Lab, _: f64) -> Result<(), Violation> {

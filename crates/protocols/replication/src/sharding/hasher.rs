@@ -23,12 +23,6 @@ const WIDTHS: [u32; 4] = [32, 64, 128, 256];
 /// reports the same text.
 pub const TOO_BIG: &str = "your number is too big: add & 0xFFFFFFFF to keep only its last 32 bits";
 
-/// Whether a value is an integer of more than 256 bits. The engine passes such a value as a
-/// description instead of a number.
-pub fn is_too_big(value: &Datum) -> bool {
-    matches!(value, Datum::Other(message) if message.starts_with("an integer above"))
-}
-
 #[derive(Clone, Debug)]
 pub enum Hasher {
     Sha256,

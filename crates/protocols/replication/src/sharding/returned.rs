@@ -1,8 +1,8 @@
 //! Reads the value that a learner's `hash(key)` returned.
 
-use faultline_runtime::code::Datum;
+use faultline_runtime::code::{Datum, Opaque};
 
-use super::hasher::{TOO_BIG, is_too_big};
+use super::hasher::TOO_BIG;
 use super::hashing::Hash;
 
 /// The hash that was returned for a key, or a message that says why the value is not a hash.
@@ -20,10 +20,9 @@ pub fn words(value: &Datum, key: &str) -> Result<[u64; 4], String> {
 fn refusal(value: &Datum, key: &str) -> String {
     const MASK: &str = "; add & 0xFFFFFFFF to make it unsigned";
     let hint = match value {
-        _ if is_too_big(value) => return TOO_BIG.to_owned(),
+        Datum::Other(Opaque::IntegerTooHigh) => return TOO_BIG.to_owned(),
         Datum::None => "; end the function with return",
-        Datum::Int(_) => MASK,
-        Datum::Other(what) if what.starts_with("an integer below") => MASK,
+        Datum::Int(_) | Datum::Other(Opaque::IntegerTooLow) => MASK,
         Datum::Float(number) if number.abs() < 1.0 => "; scale it up with int(x * 2**32)",
         Datum::Float(_) => "; convert it with int()",
         _ => "",

@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use super::hasher::{TOO_BIG, is_too_big};
+use super::hasher::TOO_BIG;
 use super::hashing::Hash;
 use faultline_runtime::code::{
-    Builtin, Caller, Datum, Function, Given, Object, ObjectRef, Refusal,
+    Builtin, Caller, Datum, Function, Given, Object, ObjectRef, Opaque, Refusal,
 };
 
 /// The most points that a ring may have.
@@ -112,7 +112,7 @@ fn hashed(program: &mut dyn Caller, hash: Option<&Function>, text: &str) -> Resu
     };
     let answer = program.call(hash, &[Datum::Text(text.into())])?;
     Hash::of_number(&answer).ok_or_else(|| {
-        if is_too_big(&answer) {
+        if answer == Datum::Other(Opaque::IntegerTooHigh) {
             return TOO_BIG.to_owned().into();
         }
         let description = answer.describe();

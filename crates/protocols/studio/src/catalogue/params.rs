@@ -7,7 +7,7 @@ use std::rc::Rc;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use faultline_design::{Design, DesignError, EXAMPLES, Parameter, example};
-use faultline_runtime::design::{self, CUSTOM, DESIGN, DesignParams, mistake};
+use faultline_runtime::design::{self, CUSTOM, DESIGN, DesignParams};
 use faultline_runtime::{ParamError, ParamSpec, Value, Values};
 
 /// How many parsed designs are cached: enough for the panes, and for a few steps of undo.
@@ -73,7 +73,7 @@ fn read(source: &str) -> Result<Arc<DesignParams>, ParamError> {
 
 fn to_param_error(error: DesignError) -> ParamError {
     // The code that displays a parameter's error adds the full stop.
-    mistake(error.to_string().trim_end_matches('.').to_owned())
+    ParamError::Design(error.to_string().trim_end_matches('.').to_owned())
 }
 
 struct Parsed {

@@ -159,6 +159,13 @@ fn check_charts(lab: &Lab) {
     let info = lab.info();
     assert!(!info.charts.is_empty(), "{} has no chart", info.name);
     let metrics = lab.metrics();
+    for name in info.stopwatches {
+        assert!(
+            info.metrics.iter().any(|spec| spec.name == *name),
+            "{} has no metric {name}",
+            info.name
+        );
+    }
     for name in info.charts {
         let spec = info.metrics.iter().find(|spec| spec.name == *name);
         let spec = spec.unwrap_or_else(|| panic!("{}: no metric {name}", info.name));

@@ -2,7 +2,6 @@
 //! and playing its run.
 
 use faultline_course::ranking::SeedRanking;
-use faultline_course::sweep::SeedResult;
 use faultline_course::{Course, Engine as _, RecordingRequest, Run, Session, TimedCommand};
 use faultline_script::{Limits, Python};
 use faultline_sim::Time;
@@ -46,7 +45,7 @@ fn compare(system: &str, params: &[(&str, &str)], code: &str, command: &str) {
             ..recording.clone()
         };
         let outcome = engine().outcome(&recording).unwrap();
-        assert_eq!(outcome, SeedResult::of(&played), "{system}, seed {seed}");
+        assert_eq!(outcome, played.measure(), "{system}, seed {seed}");
         assert_eq!(outcome.seed, seed);
     }
 }
@@ -151,7 +150,7 @@ fn policies_are_ranked_by_their_scores_under_the_same_seeds() {
             ..Run::of_system("service", seed)
         };
         let session = Session::open(&Course::default(), run).unwrap();
-        let number = SeedResult::of(&session).number(0, ranking.metric());
+        let number = session.measure().number(0, ranking.metric());
         number.unwrap().value()
     };
     let mean = seeds.clone().map(native_score).sum::<f64>() / seeds.count() as f64;

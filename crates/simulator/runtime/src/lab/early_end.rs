@@ -3,18 +3,21 @@
 use std::fmt::{self, Display};
 
 use faultline_sim::Time;
+use serde::{Deserialize, Serialize};
 
 use super::Lab;
 
 /// When and why a run ended early. Its metrics then describe only the time before the failure,
 /// and look healthy unless this is shown with them.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct EarlyEnd {
     /// When the run ended, which is its real length.
     pub at: Time,
     /// Why, as a clause: "W1's queue overflowed".
     pub cause: String,
+    // Metrics are selected before a result is sent to another process, so it need not know these.
+    #[serde(skip)]
     spared: &'static [&'static str],
 }
 

@@ -53,15 +53,6 @@ pub const fn spec(examples: &'static [(&'static str, &'static str)]) -> ParamSpe
     }
 }
 
-/// An error in a design. The released error type cannot gain a variant for it.
-pub fn mistake(message: String) -> ParamError {
-    ParamError::NotAllowed {
-        name: DESIGN,
-        given: String::new(),
-        allowed: message,
-    }
-}
-
 /// The part or connection to which a parameter belongs: `A` for `A.replicas`.
 pub fn owner(param: &str) -> Option<&str> {
     param.rsplit_once('.').map(|(owner, _)| owner)

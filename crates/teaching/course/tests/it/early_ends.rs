@@ -3,7 +3,7 @@
 use faultline_course::early_end::EarlyEnds;
 use faultline_course::export::{Export, Format};
 use faultline_course::samples::Samples;
-use faultline_course::sweep::{Curves, Plan, SeedResult, metrics, perform};
+use faultline_course::sweep::{Curves, Plan, metrics, perform};
 use faultline_course::{Course, Run, Session, TimedCommand};
 use faultline_sim::{Span, Time};
 use faultline_systems::find;
@@ -135,7 +135,7 @@ fn statistics_over_seeds_keep_dead_runs_apart() {
         seed: 2,
         ..site(&[(3, "crash DB1")])
     };
-    let outcomes = [site(&[]), dead].map(|run| SeedResult::of(&played(run)));
+    let outcomes = [site(&[]), dead].map(|run| played(run).measure());
     let all = metrics(&outcomes, 0);
     let runs = |name| {
         all.iter()

@@ -113,16 +113,15 @@ fn an_incremental_sweep_matches_each_seed_run_alone() {
         for budget in [17, 100_000] {
             let mut sweep = Sweep::new(&session, 1..=20, END);
             while !sweep.step(budget).expect("it runs under every seed") {}
-            let alone: Vec<SeedResult> = (1..=20)
-                .map(|seed| SeedResult::of(&open(system, seed)))
-                .collect();
+            let alone: Vec<SeedResult> =
+                (1..=20).map(|seed| open(system, seed).measure()).collect();
             assert_eq!(sweep.outcomes(), alone, "{system}");
             assert_eq!(metrics(sweep.outcomes(), 1), metrics(&alone, 1), "{system}");
         }
     }
     let session = open("gossip", 1);
     let lab: Metrics = session.lab(0).metrics();
-    let outcome = SeedResult::of(&session);
+    let outcome = session.measure();
     for (name, value) in &lab {
         assert_eq!(outcome.number(0, name), Number::of(value), "{name}");
     }

@@ -4,7 +4,7 @@ use faultline_course::author::screens::SCREENS;
 use faultline_course::author::{Files, lint, sweeps_of};
 use faultline_course::link::{decode, encode, from_bytes};
 use faultline_course::samples::Number;
-use faultline_course::sweep::{Curves, Field, Form, Plan, SeedResult};
+use faultline_course::sweep::{Curves, Field, Form, Numbers, Plan};
 use faultline_course::{Address, Course, Run, Session, format, playground};
 use faultline_systems::{SystemInfo, find, first_sweep};
 use faultline_view::display::{DisplayList, Size};
@@ -117,7 +117,7 @@ fn a_point_opens_the_run_that_is_closest_to_its_mean() {
     let curves = Curves::compute(plan.over_seeds(3, 3), None).unwrap();
     let run = Run::from_link(&curves.run_address(0, 1).unwrap()).unwrap();
     let session = Session::open(&Course::default(), run).unwrap();
-    let found = SeedResult::of(&session).number(0, "messages_sent");
+    let found = session.measure().number(0, "messages_sent");
     let point = curves.point(0, 1).unwrap();
     assert!(point.min < point.max);
     // Of three values, the middle one is the closest to the mean.
@@ -127,7 +127,11 @@ fn a_point_opens_the_run_that_is_closest_to_its_mean() {
 #[test]
 fn results_may_come_in_any_order_and_a_failed_run_is_a_gap() {
     let mut curves = empty_curves("service", ("nodes", "1..3")).unwrap();
-    curves.record(2, Ok(vec![("messages_sent".into(), Number::Int(7))]));
+    let numbers = Numbers {
+        metrics: vec![("messages_sent".into(), Number::Int(7))],
+        early_end: None,
+    };
+    curves.record(2, Ok(numbers));
     curves.record(0, Err("no node 2".into()));
     assert_eq!(Vec::from_iter(curves.pending()), [1]);
     assert_eq!(

@@ -5,6 +5,7 @@ use faultline_curriculum::caption::Caption;
 use faultline_session::events::events_between;
 use faultline_sim::Time;
 use faultline_systems::Lab;
+use faultline_systems::commands::{FaultVerb, Words};
 
 use crate::speech::{kind_of, with_full_stop};
 
@@ -51,7 +52,7 @@ pub(super) fn main_events(
         // Skip latency commands, which lessons use only to arrange the timing of messages.
         if command
             .as_ref()
-            .is_some_and(|text| text.starts_with("latency "))
+            .is_some_and(|text| Words::split(text).is(FaultVerb::Latency))
         {
             continue;
         }

@@ -10,8 +10,8 @@ pub const VERDICT: &str = "passed";
 /// How many seeds passed, and which did not.
 pub fn verdicts(outcomes: &[SeedResult]) -> String {
     let is_set = |outcome: &SeedResult, metric: &str| {
-        let mut numbers = outcome.panes.last().into_iter().flatten();
-        numbers.any(|(name, number)| name == metric && number.value() > 0.0)
+        let number = outcome.panes.last().and_then(|numbers| numbers.get(metric));
+        number.is_some_and(|number| number.value() > 0.0)
     };
     let mut failed = Vec::new();
     let mut undecided = Vec::new();
@@ -35,8 +35,7 @@ pub fn verdicts(outcomes: &[SeedResult]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use faultline_session::samples::Number;
-    use faultline_systems::MetricValue;
+    use faultline_run::outcome::{Number, Numbers};
 
     use super::*;
 
@@ -44,10 +43,10 @@ mod tests {
     fn seeds_that_did_not_pass_are_named() {
         let outcome = |(seed, metric): (u64, &str)| SeedResult {
             seed,
-            panes: vec![vec![(
-                metric.to_owned(),
-                Number::of(&MetricValue::Int(1)).unwrap(),
-            )]],
+            panes: vec![Numbers {
+                metrics: vec![(metric.to_owned(), Number::Int(1))],
+                early_end: None,
+            }],
         };
         let outcomes = [(1, "passed"), (2, "lost"), (3, "undecided"), (4, "lost")].map(outcome);
         assert_eq!(

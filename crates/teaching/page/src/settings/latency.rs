@@ -5,18 +5,21 @@
 
 use faultline_run::{Panes, TimedCommand};
 use faultline_sim::{Span, Time};
+use faultline_systems::commands::FaultVerb;
 use faultline_systems::text::in_seconds;
-use faultline_systems::{Lab, Value};
+use faultline_systems::{Lab, PlacedCommand, Value};
+
+use super::SettingCommand;
 
 pub(crate) const PARAM: &str = "latency";
-pub(crate) const PREFIX: &str = "latency ";
+pub(crate) const COMMAND: SettingCommand = SettingCommand::new("latency");
 
 /// The constant latency that a command gives the run from its start.
 pub(crate) fn opening(lab: &Lab) -> Option<Value> {
     let mut commands = lab.commands().into_iter();
-    let command =
-        commands.rfind(|command| command.at == Time::ZERO && command.text.starts_with(PREFIX))?;
-    constant(&command.text).map(Value::Span)
+    let command = commands
+        .rfind(|command| command.at == Time::ZERO && command.words().is(FaultVerb::Latency))?;
+    constant(&command).map(Value::Span)
 }
 
 /// The command that sets a constant latency from the start.
@@ -24,7 +27,7 @@ pub(crate) fn opening_command(panes: Panes, latency: Span) -> TimedCommand {
     let millis = latency.as_nanos() as f64 / 1e6;
     TimedCommand {
         panes,
-        ..TimedCommand::new(0, format!("{PREFIX}{millis}-{millis}ms"))
+        ..TimedCommand::new(0, COMMAND.text(&format!("{millis}-{millis}ms")))
     }
 }
 
@@ -33,14 +36,15 @@ pub(crate) fn opening_command(panes: Panes, latency: Span) -> TimedCommand {
 pub(super) fn caveat(lab: &Lab) -> Option<String> {
     let mut commands = lab.commands();
     commands.retain(|command| {
-        command.text.starts_with(PREFIX)
-            && (command.at > Time::ZERO || constant(&command.text).is_none())
+        command.words().is(FaultVerb::Latency)
+            && (command.at > Time::ZERO || constant(command).is_none())
     });
     let in_force = commands.iter().rfind(|command| command.at <= lab.now());
     let command = in_force.or(commands.first())?;
-    let (min, max) = bounds(&command.text)?;
+    let (min, max) = command.words().latency()?;
+    let [min, max] = [min, max].map(Span::as_millis_f64);
     let range = if min == max {
-        min.to_owned()
+        min.to_string()
     } else {
         format!("{min} to {max}")
     };
@@ -50,13 +54,7 @@ pub(super) fn caveat(lab: &Lab) -> Option<String> {
     ))
 }
 
-/// A latency command's minimum and maximum, in milliseconds.
-fn bounds(command: &str) -> Option<(&str, &str)> {
-    let range = command.strip_prefix(PREFIX)?.strip_suffix("ms")?;
-    range.split_once('-')
-}
-
-fn constant(command: &str) -> Option<Span> {
-    let (min, _) = bounds(command).filter(|(min, max)| min == max)?;
-    format!("{min}ms").parse().ok()
+fn constant(command: &PlacedCommand) -> Option<Span> {
+    let (min, max) = command.words().latency()?;
+    (min == max).then_some(min)
 }

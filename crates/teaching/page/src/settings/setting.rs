@@ -7,7 +7,7 @@ use faultline_sim::Time;
 use faultline_systems::text::grouped;
 use faultline_systems::{ParamKind, ParamSpec, Value, Values, live};
 
-use super::latency;
+use super::{SettingCommand, latency};
 use crate::controls::slider::Track;
 use crate::intent::Intent;
 
@@ -70,15 +70,14 @@ impl Key {
         }
     }
 
-    /// The prefix of the command that sets it, before the value; `None` if only a parameter can set
-    /// it.
-    pub(crate) fn command(self, session: &Session) -> Option<String> {
+    /// The command that sets it; `None` if only a parameter can.
+    pub(crate) fn command(self, session: &Session) -> Option<SettingCommand> {
         match self {
             Self::Param(spec) => {
-                live::command(session.system().name, spec.name).map(|verb| format!("{verb} "))
+                live::command(session.system().name, spec.name).map(SettingCommand::new)
             }
-            Self::Loss => Some(format!("{LOSS_COMMAND} ")),
-            Self::Size(server) => Some(format!("{SIZE_COMMAND} {server} ")),
+            Self::Loss => Some(SettingCommand::new(LOSS_COMMAND)),
+            Self::Size(server) => Some(SettingCommand::for_node(SIZE_COMMAND, server.to_string())),
         }
     }
 }
@@ -169,12 +168,17 @@ fn symbol(unit: &str) -> Option<&'static str> {
 
 /// For a setting that only a command can set, its starting value in the step's or the playground's
 /// original run.
-fn authored_value(session: &Session, pane: usize, spec: &ParamSpec, prefix: &str) -> Option<Value> {
+fn authored_value(
+    session: &Session,
+    pane: usize,
+    spec: &ParamSpec,
+    setter: &SettingCommand,
+) -> Option<Value> {
     let commands = session.lesson()?.moment(session.step_index()).commands;
     let mut at_start = commands
         .iter()
         .filter(|command| command.at == 0 && command.panes.contain(pane));
-    match at_start.find_map(|command| command.text.strip_prefix(prefix)) {
+    match at_start.find_map(|command| setter.value(command.words())) {
         Some(text) => spec.kind.read(text),
         None => Some(spec.kind.default_value()),
     }
@@ -190,19 +194,19 @@ impl Setting {
         let pane = (0..session.pane_count()).find(|pane| panes.contain(*pane))?;
         let lab = session.lab(pane);
         let spec = key.spec();
-        let prefix = key.command(session);
-        let latest = prefix.as_ref().and_then(|prefix| {
+        let setter = key.command(session);
+        let latest = setter.as_ref().and_then(|setter| {
             lab.commands().into_iter().rfind(|command| {
                 let has_applied = command.at <= session.now() && command.refused.is_none();
-                has_applied && command.text.starts_with(prefix)
+                has_applied && setter.matches(command.words())
             })
         });
-        let upcoming = prefix.as_ref().and_then(|prefix| {
+        let upcoming = setter.as_ref().and_then(|setter| {
             let commands = lab.commands().into_iter();
             let mut later =
                 commands.filter(|command| command.at > session.now() && command.refused.is_none());
             later.find_map(|command| {
-                let value = spec.kind.read(command.text.strip_prefix(prefix)?)?;
+                let value = spec.kind.read(setter.value(command.words())?)?;
                 Some((command.at, value))
             })
         });
@@ -228,9 +232,9 @@ impl Setting {
             {
                 None
             }
-            Key::Loss | Key::Size(_) => prefix
-                .as_deref()
-                .and_then(|prefix| authored_value(session, pane, spec, prefix)),
+            Key::Loss | Key::Size(_) => setter
+                .as_ref()
+                .and_then(|setter| authored_value(session, pane, spec, setter)),
         };
         Some(Self {
             key,
@@ -241,7 +245,7 @@ impl Setting {
                 .map(|command| command.at)
                 .filter(|at| *at > Time::ZERO),
             upcoming: upcoming.filter(|(_, next)| *next != value),
-            is_live: prefix.is_some()
+            is_live: setter.is_some()
                 && !matches!(key, Key::Size(_))
                 && live::can_change(lab, spec.name)
                 && !faultline_systems::hosted::lacks_live_method(

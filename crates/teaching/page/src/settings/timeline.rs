@@ -11,12 +11,11 @@ use crate::{clock, panes};
 pub(crate) fn is_opening_setting(session: &Session, command: &TimedCommand) -> bool {
     let keys = session.system().params.iter().map(Key::Param);
     let keys = keys.chain([Key::Loss]);
-    let mut prefixes = keys.filter_map(|key| key.command(session));
-    let text = &command.text;
-    command.at == 0
-        && (prefixes.any(|prefix| text.starts_with(&prefix))
-            || text.starts_with(latency::PREFIX)
-            || text.starts_with(SIZE_COMMAND))
+    let mut setters = keys
+        .filter_map(|key| key.command(session))
+        .chain([latency::COMMAND]);
+    let words = command.words();
+    command.at == 0 && (setters.any(|setter| setter.matches(words)) || words.verb() == SIZE_COMMAND)
 }
 
 /// The id and description of each command after the cursor. A step's run may already hold the

@@ -53,9 +53,9 @@ impl MovedKey {
 
 /// The commands on the timeline that pick a key.
 fn lookups(session: &Session) -> Vec<String> {
-    let texts = session.commands().into_iter().map(|command| command.text);
-    texts
-        .filter(|text| matches!(text.split(' ').next(), Some("lookup" | LOCATE)))
+    (session.commands().into_iter())
+        .filter(|command| matches!(command.words().verb(), "lookup" | LOCATE))
+        .map(|command| command.text)
         .collect()
 }
 

@@ -57,8 +57,8 @@ pub(super) fn rename(run: &mut Run, pane: usize, old: &Part, new: &Part) {
     let mut part_first = machines.clone();
     part_first.insert(0, (old.id(), new.id()));
     for command in std::mem::take(&mut run.commands) {
-        let names = match command.text.split(' ').next() {
-            Some("slow-part" | "lose-replies" | "power-cut" | "power-on") => &part_first,
+        let names = match command.words().verb() {
+            "slow-part" | "lose-replies" | "power-cut" | "power-on" => &part_first,
             _ => &machines,
         };
         let text = replace_names(&command.text, names);

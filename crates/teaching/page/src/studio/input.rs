@@ -3,6 +3,7 @@
 use faultline_design::Item;
 use faultline_run::{Panes, TimedCommand};
 use faultline_sim::Span;
+use faultline_systems::commands::{FaultVerb, Words};
 use faultline_view::display::Size;
 
 use super::follow::{FollowIntent, Following};
@@ -230,7 +231,6 @@ impl Studio {
 
 /// Whether a command can start a failover.
 fn can_start_failover(command: &str) -> bool {
-    ["crash ", "lose-zone ", "isolate-zone "]
-        .iter()
-        .any(|verb| command.starts_with(verb))
+    let words = Words::split(command);
+    words.is(FaultVerb::Crash) || matches!(words.verb(), "lose-zone" | "isolate-zone")
 }

@@ -9,7 +9,7 @@ use faultline_view::sentences;
 use crate::LessonState;
 use crate::experiment::Appearance;
 use crate::panel::Panel;
-use crate::settings::{Change, Key, latency};
+use crate::settings::{Change, Key, SettingCommand, latency};
 use crate::state::ViewChoice;
 
 /// A notice of how a change of setting affected the run's commands, with the run that it is about.
@@ -64,8 +64,10 @@ impl LessonState {
         let Some((key, panes, value)) = self.take_back_setting() else {
             return;
         };
-        let prefix = key.command(self.session()).unwrap_or_default();
-        let outcome = self.set_from_now(panes, &prefix, &value.to_string());
+        let Some(setter) = key.command(self.session()) else {
+            return;
+        };
+        let outcome = self.set_from_now(panes, &setter, &value.to_string());
         let invalid = outcome.err().map(|why| (key.spec().name, why));
         self.status.set_invalid_parameter(invalid);
     }
@@ -141,16 +143,21 @@ impl LessonState {
         (0..count).filter(|_| count > 1).map(appearance).collect()
     }
 
-    fn set_from_now(&mut self, panes: Panes, prefix: &str, value: &str) -> Result<(), String> {
+    fn set_from_now(
+        &mut self,
+        panes: Panes,
+        setter: &SettingCommand,
+        value: &str,
+    ) -> Result<(), String> {
         self.walkthrough.intervene();
         let session = self.session();
-        let text = format!("{prefix}{value}");
+        let text = setter.text(value);
         let now = session.now();
         // Replace an earlier change of this setting at the same time, so that several changes
         // during one pause leave one mark on the timeline.
         let replaced = session.commands().into_iter().rfind(|command| {
             command.at == now
-                && command.text.starts_with(prefix)
+                && setter.matches(command.words())
                 && session.panes_of(command.id) == Some(panes)
         });
         let placed = self.playback.change(|session| match replaced {
@@ -180,7 +187,7 @@ pub(crate) fn with_setting(
 ) -> Run {
     let text = value.to_string();
     match key.command(session) {
-        Some(prefix) => with_value_from_start(session, key, panes, &prefix, text, until),
+        Some(setter) => with_value_from_start(session, key, panes, &setter, text, until),
         None if key.spec().name == latency::PARAM => with_latency(session, key, panes, value),
         None => {
             let mut run = session.edits();
@@ -218,7 +225,7 @@ fn with_latency(session: &Session, key: Key, panes: Panes, value: Value) -> Run 
         session,
         key,
         panes,
-        latency::PREFIX,
+        &latency::COMMAND,
         value.to_string(),
         start,
     );
@@ -238,14 +245,14 @@ fn with_value_from_start(
     session: &Session,
     key: Key,
     panes: Panes,
-    prefix: &str,
+    setter: &SettingCommand,
     value: String,
     until: Option<Time>,
 ) -> Run {
     let mut run = session.edits();
     let until = until.map_or(run.at, Time::as_nanos);
     for command in std::mem::take(&mut run.commands) {
-        if command.at > until || !command.text.starts_with(prefix) {
+        if command.at > until || !setter.matches(command.words()) {
             run.commands.push(command);
             continue;
         }
@@ -263,7 +270,7 @@ fn with_value_from_start(
         Key::Loss if value == "0" && !has_built_in_loss(session, panes) => {}
         _ => run.place(TimedCommand {
             panes,
-            ..TimedCommand::new(0, format!("{prefix}{value}"))
+            ..TimedCommand::new(0, setter.text(&value))
         }),
     }
     run

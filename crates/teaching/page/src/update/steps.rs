@@ -234,7 +234,7 @@ impl LessonState {
         let is_event = |command: &&TimedCommand| !is_opening_setting(self.session(), command);
         let mut events = commands.iter().filter(is_event);
         let time_and_verb = |command: &TimedCommand| {
-            let verb = command.text.split(' ').next().map(str::to_owned);
+            let verb = command.words().verb().to_owned();
             (command.at, verb)
         };
         events.all(|command| {

@@ -3,8 +3,9 @@
 use faultline_run::{Action, Panes, Run, RunError, TimedCommand};
 use faultline_sim::{Span, Time};
 use faultline_systems::CommandError;
+use faultline_systems::commands::{FaultVerb, Words};
 
-use super::cluster::{Cluster, verb};
+use super::cluster::Cluster;
 use super::origin::by_name;
 use super::pane_run::{PaneRun, merge};
 use crate::Session;
@@ -104,7 +105,7 @@ fn substitute(
     old: &Cluster,
     new: &Cluster,
 ) -> Option<String> {
-    if verb(text) == "partition" {
+    if Words::split(text).is(FaultVerb::Partition) {
         return None;
     }
     old.rename(text, &mut |node| {

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use faultline_run::TimedCommand;
 use faultline_sim::{NodeId, Status, Time};
 use faultline_systems::code::{CodeSpec, TapePlayer};
+use faultline_systems::commands::{FaultVerb, Words};
 use faultline_systems::{Lab, MetricValue};
 use faultline_view::Label;
 
@@ -162,14 +163,15 @@ impl Cluster {
         replace: &mut dyn FnMut(usize) -> Option<Label>,
     ) -> Option<String> {
         const SEPARATORS: [char; 3] = [',', '|', '>'];
-        let is_fault = TimedCommand::new(0, text).is_fault();
+        let fault = Words::split(text).fault_verb();
+        let may_name_node = !matches!(fault, None | Some(FaultVerb::Loss | FaultVerb::Duplication));
         let mut usages = self.lab.info().commands.iter().map(|spec| spec.usage);
         let usage = usages.find(|usage| verb(usage) == verb(text));
         let mut usage_words = usage.unwrap_or_default().split(' ');
         let mut words = Vec::new();
         for (index, word) in text.split(' ').enumerate() {
             let names_nodes = matches!(usage_words.next(), Some("<node>" | "[node]"))
-                || is_fault && index == 1 && !matches!(verb(text), "loss" | "duplication");
+                || may_name_node && index == 1;
             let mut renamed = String::new();
             for part in word.split_inclusive(SEPARATORS) {
                 let name = part.trim_end_matches(SEPARATORS);
@@ -185,13 +187,13 @@ impl Cluster {
 }
 
 pub(super) fn verb(text: &str) -> &str {
-    text.split(' ').next().unwrap_or_default()
+    Words::split(text).verb()
 }
 
 /// The node name in an `add` or `add-member` command, which may be empty; none for other commands.
 pub(super) fn join_argument(text: &str) -> Option<&str> {
-    let (verb, name) = text.split_once(' ').unwrap_or((text, ""));
-    matches!(verb, "add" | "add-member").then_some(name)
+    let words = Words::split(text);
+    matches!(words.verb(), "add" | "add-member").then_some(words.rest())
 }
 
 /// The next name in a sequence: `n10` after `n9`, and `B` after `A`.

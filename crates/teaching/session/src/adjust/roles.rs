@@ -2,9 +2,9 @@
 
 use faultline_run::TimedCommand;
 use faultline_systems::Value;
-use faultline_systems::commands::Names;
+use faultline_systems::commands::{FaultVerb, Names, Words};
 
-use super::cluster::{Cluster, LEADER, join_argument, verb};
+use super::cluster::{Cluster, LEADER, join_argument};
 use super::pane_run::PaneRun;
 use super::partition::Partition;
 
@@ -50,7 +50,7 @@ fn needs_randomness(command: &TimedCommand, source: &PaneRun, target: &PaneRun) 
     let has_fixed_timeouts =
         |pane: &PaneRun| pane.values.get("timeout_randomness") == Some(Value::Float(0.0));
     source.system.name == "raft"
-        && verb(&command.text) == "timeout"
+        && command.words().verb() == "timeout"
         && has_fixed_timeouts(target)
         && !has_fixed_timeouts(source)
         && command.at > source.values.span("election_timeout").as_nanos()
@@ -58,13 +58,22 @@ fn needs_randomness(command: &TimedCommand, source: &PaneRun, target: &PaneRun) 
 
 pub(super) fn names_message(text: &str) -> bool {
     matches!(
-        verb(text),
-        "drop" | "duplicate" | "delay" | "hold" | "deliver"
+        Words::split(text).fault_verb(),
+        Some(
+            FaultVerb::Drop
+                | FaultVerb::Duplicate
+                | FaultVerb::Delay
+                | FaultVerb::Hold
+                | FaultVerb::Deliver
+        )
     )
 }
 
 fn is_recovery(text: &str) -> bool {
-    matches!(verb(text), "restart" | "resume")
+    matches!(
+        Words::split(text).fault_verb(),
+        Some(FaultVerb::Restart | FaultVerb::Resume)
+    )
 }
 
 /// A node of the authored run, and the node that takes its role in the new run.
@@ -134,7 +143,10 @@ impl Roles {
     ) -> Option<usize> {
         let is_fault = TimedCommand::new(0, text).is_fault();
         // These commands override an earlier fault, so they must go to the node that has it.
-        let may_repair = matches!(verb(text), "slow" | "clock" | "offset") || !old.is_up(node);
+        let may_repair = matches!(
+            Words::split(text).fault_verb(),
+            Some(FaultVerb::Slow | FaultVerb::Clock | FaultVerb::Offset)
+        ) || !old.is_up(node);
         let paired = self.pairs.iter().find(|pair| pair.old == node).copied();
         let has_led = old.leader == Some(node) || paired.is_some_and(|pair| pair.has_led);
         // During an election in either run, no node has the leader's role.

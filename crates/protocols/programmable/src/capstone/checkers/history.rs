@@ -122,8 +122,11 @@ fn calls(lab: &Lab) -> Vec<Operation> {
             requests: Vec::new(),
             responsive: Vec::new(),
         };
-        let (verb, rest) = command.text.split_once(' ').unwrap_or((&command.text, ""));
-        let outcome = match (verb, &rest.split(' ').collect::<Vec<_>>()[..]) {
+        let words = command.words();
+        let outcome = match (
+            words.verb(),
+            &words.rest().split(' ').collect::<Vec<_>>()[..],
+        ) {
             ("write", [_, key, value]) => {
                 operations.push(begin(key, Some(value)));
                 continue;
@@ -135,7 +138,7 @@ fn calls(lab: &Lab) -> Vec<Operation> {
             ("written", _) => Outcome::Stored,
             ("unwritten", _) => Outcome::NotStored,
             ("found", [""]) => Outcome::Nothing,
-            ("found", _) => Outcome::Found(rest.to_owned()),
+            ("found", _) => Outcome::Found(words.rest().to_owned()),
             _ => continue,
         };
         if let Some(last) = operations.last_mut() {

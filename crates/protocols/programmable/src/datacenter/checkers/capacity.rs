@@ -80,7 +80,7 @@ fn survives_repeat(lab: &Lab, attempt: &Attempt, seed: u64) -> bool {
         return false;
     };
     let design = lab.program_commands().into_iter().filter(|command| {
-        let verb = command.text.split(' ').next().unwrap_or_default();
+        let verb = command.words().verb();
         command.at <= attempt.began && DESIGN_VERBS.contains(&verb)
     });
     let simulate = format!("simulate {} {}", run.name(entry), attempt.rate);

@@ -15,7 +15,7 @@ pub struct Period {
 
 pub fn periods(lab: &Lab) -> Vec<Period> {
     let faults = lab.commands().into_iter();
-    let faults = faults.filter(|command| !command.text.starts_with("ask "));
+    let faults = faults.filter(|command| command.words().verb() != "ask");
     let mut times = vec![Time::ZERO];
     times.extend(faults.map(|fault| fault.at).chain([lab.now()]));
     times.dedup();

@@ -2,16 +2,6 @@
 
 use crate::graph::{Graph, Rule};
 
-/// Sorts indices by a key, breaking ties by index. Every sort in the crate is of `(u64, usize)`
-/// pairs, because each element type adds a copy of the sorting code to the page's download.
-pub fn sort_by_key(indices: &mut [usize], key: impl Fn(usize) -> u64) {
-    let mut pairs: Vec<_> = indices.iter().map(|index| (key(*index), *index)).collect();
-    pairs.sort_unstable();
-    for (index, (_, sorted)) in indices.iter_mut().zip(pairs) {
-        *index = sorted;
-    }
-}
-
 /// An order of points that satisfies all the graph's rules, and remains valid when rules are
 /// removed.
 pub struct Order {

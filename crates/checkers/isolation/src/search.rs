@@ -13,7 +13,7 @@
 use std::mem::take;
 
 use crate::graph::{Graph, Rule};
-use crate::order::{Order, sort_by_key};
+use crate::order::Order;
 use crate::replay::Replay;
 use crate::rules::{Points, deadlines, in_time, known};
 use crate::versions::Reading;
@@ -192,9 +192,7 @@ impl<'a> Search<'a> {
     fn repair(&mut self, repairs: &[Rule], conflict: Option<usize>) -> Result<(), Vec<Rule>> {
         let places = &self.order.places;
         let mut nearest: Vec<usize> = (0..repairs.len()).collect();
-        sort_by_key(&mut nearest, |index| {
-            (places[repairs[index].before] - places[repairs[index].after]) as u64
-        });
+        nearest.sort_by_key(|&index| places[repairs[index].before] - places[repairs[index].after]);
         // The rules before the first guess hold in every allowed order.
         let first_guess = self.guesses.first().copied().unwrap_or(usize::MAX);
         let mut chosen = None;
@@ -238,7 +236,7 @@ impl<'a> Search<'a> {
         let decision_level = |number: usize| self.guesses.partition_point(|guess| *guess <= number);
         let (last, backtrack_level) = loop {
             self.replay.work += conflicting.len();
-            sort_by_key(&mut conflicting, |_| 0);
+            conflicting.sort_unstable();
             conflicting.dedup();
             let Some(last) = conflicting.pop() else {
                 return Err(cycle);

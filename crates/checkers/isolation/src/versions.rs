@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
-use crate::order::sort_by_key;
 use crate::{Action, Anomaly, Outcome, ReadFault, Transaction, Value};
 
 /// A key and the writes to it.
@@ -404,7 +403,7 @@ impl ListAttribution<'_, '_> {
                 let begin = |by: &usize| self.begins.get(&(key_index, *by));
                 let writers = key.writes.keys().copied();
                 let mut all: Vec<usize> = writers.filter(|by| self.committed[*by]).collect();
-                sort_by_key(&mut all, |by| begin(&by).map_or(u64::MAX, |at| *at as u64));
+                all.sort_by_cached_key(|by| (begin(by).map_or(u64::MAX, |at| *at as u64), *by));
                 let ordered = all.partition_point(|by| begin(by).is_some());
                 Writers {
                     key: key.name.to_owned(),

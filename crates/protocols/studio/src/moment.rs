@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use faultline_design::{Design, Kind, settings, sort_by_rank};
+use faultline_design::{Design, Kind, settings};
 use faultline_runtime::{Scene, Values};
 use faultline_sim::{NodeId, Span, Status as State, Time};
 
@@ -98,7 +98,7 @@ impl Moment {
                     }
                 }
             }
-            sort_by_rank(&mut cuts, |(a, b)| [a.0, b.0].map(u64::from));
+            cuts.sort();
         }
         let first = |part: usize| status.parts[part].machines[0].node;
         let loss =
@@ -106,7 +106,7 @@ impl Moment {
         let parts = 0..design.parts.len();
         let tiers = design.tiers();
         let mut order: Vec<usize> = parts.clone().collect();
-        sort_by_rank(&mut order, |part| [tiers[*part] as u64]);
+        order.sort_by_key(|part| tiers[*part]);
         let meters = run.system.meters.at(run.now(), &run.system.audit.findings);
         let busy = |node: NodeId| meters.machines[node.index()].past.utilisation();
         let optional_calls: Vec<_> = run

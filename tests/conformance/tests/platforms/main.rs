@@ -1,8 +1,5 @@
 //! Every platform reproduces the committed results, natively and in a browser.
 
-#[cfg(target_arch = "wasm32")]
-mod numbers;
-
 use faultline_conformance::{SYSTEMS, systems};
 use faultline_sim::conformance::PROGRAMS;
 use faultline_sim::workloads::{Check, Options, SEED, run};

@@ -12,7 +12,7 @@ use crate::error::{Result, quoted, suggest_name};
 use crate::limits::{FILE_BYTES_MAX, file_too_long};
 use crate::settings::Site;
 use crate::value::BareTime;
-use crate::{Connection, Design, DesignError, Item, Kind, Parameter, Part, sort_by_rank};
+use crate::{Connection, Design, DesignError, Item, Kind, Parameter, Part};
 
 const TOP_KEYS: [&str; 7] = [
     "format",
@@ -249,7 +249,7 @@ impl<'a> Reader<'a> {
             {
                 fields.push(self.field(item, key.get_ref(), key.span().start, value)?);
             }
-            sort_by_rank(&mut fields, |field| [field.offset as u64]);
+            fields.sort_by_key(|field| field.offset);
             tables.push(Table { offset, fields });
         }
         Ok(tables)

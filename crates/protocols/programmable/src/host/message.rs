@@ -176,24 +176,7 @@ fn reads_as_value(text: &str) -> bool {
     matches!(text, "" | "None" | "True" | "False")
         || text.starts_with(['(', '[', '{', '"', ' '])
         || text.ends_with(' ')
-        || is_number(text)
-}
-
-/// Whether a text would parse as an `f64`. Calling the real parser would add 14 KB to a lesson's
-/// first download.
-fn is_number(text: &str) -> bool {
-    fn unsigned(text: &str) -> &str {
-        text.strip_prefix(['+', '-']).unwrap_or(text)
-    }
-    let are_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    let text = unsigned(text);
-    let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
-    let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
-    let exponent = unsigned(exponent);
-    let has_digits = whole.len() + fraction.len() > 0 && !exponent.is_empty();
-    let is_named = |name| text.eq_ignore_ascii_case(name);
-    has_digits && [whole, fraction, exponent].into_iter().all(are_digits)
-        || ["inf", "infinity", "nan"].into_iter().any(is_named)
+        || text.parse::<f64>().is_ok()
 }
 
 /// A value with only the last items of a long list.
@@ -264,21 +247,4 @@ pub(crate) fn size_of_entries(entries: &Entries) -> usize {
         .iter()
         .map(|(key, value)| size(key) + size(value))
         .sum()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::is_number;
-
-    #[test]
-    fn a_number_is_whatever_parses_as_one() {
-        let pieces = [
-            "", "7", ".", "e", "E", "+", "-", " ", "é", "inf", "Infinity", "NaN",
-        ];
-        for choice in 0..pieces.len().pow(5) {
-            let piece = |place| pieces[choice / pieces.len().pow(place) % pieces.len()];
-            let text: String = (0..5).map(piece).collect();
-            assert_eq!(is_number(&text), text.parse::<f64>().is_ok(), "{text:?}");
-        }
-    }
 }

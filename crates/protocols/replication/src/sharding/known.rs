@@ -74,7 +74,7 @@ impl KnownHash {
         let value: u128 = match self {
             Self::Djb2 => djb2(bytes).into(),
             Self::Fnv1a => fnv_1a(bytes).into(),
-            Self::Crc32 => crc32(bytes).into(),
+            Self::Crc32 => crc32fast::hash(bytes).into(),
             Self::Murmur3 => murmur3::murmur3_32_of_slice(bytes, 0).into(),
             Self::Xxhash32 => XxHash32::oneshot(0, bytes).into(),
             Self::Md5 => u128::from_be_bytes(Md5::digest(bytes).into()),
@@ -106,25 +106,4 @@ fn djb2(bytes: &[u8]) -> u32 {
 fn fnv_1a(bytes: &[u8]) -> u32 {
     let step = |hash: u32, byte: &u8| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193);
     bytes.iter().fold(0x811C_9DC5, step)
-}
-
-/// A bit at a time, because the tables of `crc32fast` would add 16 KB to a lesson's first download.
-fn crc32(bytes: &[u8]) -> u32 {
-    let shift = |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xEDB8_8320);
-    let step = |crc: u32, byte: &u8| (0..8).fold(crc ^ u32::from(*byte), shift);
-    !bytes.iter().fold(u32::MAX, step)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::crc32;
-
-    #[test]
-    fn crc32_is_the_standard_one() {
-        assert_eq!(crc32(b"123456789"), 0xCBF4_3926);
-        let bytes: Vec<u8> = (0..=u8::MAX).collect();
-        for start in 0..=bytes.len() {
-            assert_eq!(crc32(&bytes[start..]), crc32fast::hash(&bytes[start..]));
-        }
-    }
 }

@@ -1,6 +1,6 @@
 //! The network between a design's machines.
 
-use faultline_design::{Kind, sort_by_rank};
+use faultline_design::Kind;
 use faultline_sim::{Latency, Link, Network, NodeId, Span};
 
 use super::Plan;
@@ -67,7 +67,7 @@ impl Plan {
         }
         // Sort first: the network keeps its links sorted, so adding them in any other order would
         // take quadratic time.
-        sort_by_rank(&mut links, |(from, to, _)| [from.0, to.0].map(u64::from));
+        links.sort_by_key(|(from, to, _)| (*from, *to));
         let mut network = Network::new(common);
         for (from, to, link) in links {
             network.set_link(from, to, link);

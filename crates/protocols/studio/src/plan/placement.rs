@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use faultline_design::{settings, sort_by_rank};
+use faultline_design::settings;
 use faultline_replication::sharding::hashing::{Hash, Placer, Strategy};
 use faultline_sim::Time;
 
@@ -31,7 +31,7 @@ impl Placement {
             settings::Placement::Modulo => Strategy::Modulo,
             settings::Placement::Ring => Strategy::Ring,
         };
-        sort_by_rank(&mut members, |(at, _)| [at.0]);
+        members.sort_by_key(|(at, _)| *at);
         let mut stages = Vec::new();
         let mut count = 0;
         for joining in members.chunk_by(|member, other| member.0 == other.0) {

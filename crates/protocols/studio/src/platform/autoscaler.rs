@@ -3,8 +3,8 @@
 //! The formula and the tolerance are those of Kubernetes' horizontal pod autoscaler. Utilisation
 //! cannot exceed 100%, so a large surge takes several rounds, each with its own start-up delay.
 
+use faultline_design::Kind;
 use faultline_design::settings::{Service, Signal};
-use faultline_design::{Kind, sort_by_rank};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::counted;
 use faultline_sim::{NodeId, Span, Time, World};
@@ -199,9 +199,7 @@ impl Autoscaler {
             .map(|(index, _)| *index)
             .partition(|index| self.instances[*index] == Instance::Spare);
         // Remove instances that are still starting before those that are serving.
-        sort_by_rank(&mut running, |index| {
-            [u64::from(self.instances[*index] != Instance::Serving)]
-        });
+        running.sort_by_key(|index| self.instances[*index] != Instance::Serving);
         let desired = self.desired_instances(running.len() as u32) as usize;
         let from = self.running();
         let billed = self.instance_seconds(now);

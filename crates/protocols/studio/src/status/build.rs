@@ -1,6 +1,6 @@
 //! Builds a [`Status`] from the meters, the audit and the machines.
 
-use faultline_design::{Kind, sort_by_rank};
+use faultline_design::Kind;
 use faultline_load::breaker::circuit_breaker::State;
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Span};
@@ -19,7 +19,7 @@ impl Status {
         let findings = &run.system.audit.findings;
         let meters = run.system.meters.at(run.now(), findings);
         let mut anomalies: Vec<_> = findings.anomalies().copied().collect();
-        sort_by_rank(&mut anomalies, |anomaly| [anomaly.at.0]);
+        anomalies.sort_by_key(|anomaly| anomaly.at);
         let mut connections = meters.last.connections.clone();
         for node in run.ids().filter(|node| !run.is_down(*node)) {
             add_usage(&run.world, node, &mut connections);

@@ -11,9 +11,6 @@ type Change = Option<MessageAction>;
 #[derive(Clone)]
 pub(super) struct Fifo {
     queue: Vec<Queued>,
-    /// The function that restores FIFO order. It is called through a pointer so that its code is
-    /// part of the page's download only for a system that uses it.
-    keep_order: fn(&mut Vec<Queued>, &mut Kernel, u32, Change),
 }
 
 #[derive(Clone, Copy)]
@@ -31,14 +28,12 @@ impl<P: Process> World<P> {
     /// delivers the messages ahead of it.
     pub fn enforce_fifo(&mut self) {
         let kernel = &mut self.core.kernel;
-        kernel.fifo = Some(Fifo {
-            queue: Vec::new(),
-            keep_order,
-        });
+        kernel.fifo = Some(Fifo { queue: Vec::new() });
         let packets = kernel.packets.iter();
         let mut sent: Vec<_> = packets.map(|(slot, packet)| (packet.order, slot)).collect();
-        while let Some(first) = (0..sent.len()).min_by_key(|index| sent[*index].0) {
-            kernel.keep_order(Some(sent.swap_remove(first).1), None);
+        sent.sort_by_key(|(order, _)| *order);
+        for (_, slot) in sent {
+            kernel.keep_order(Some(slot), None);
         }
         kernel.settle();
     }
@@ -49,7 +44,7 @@ impl Kernel {
         if let Some(slot) = slot
             && let Some(mut fifo) = self.fifo.take()
         {
-            (fifo.keep_order)(&mut fifo.queue, self, slot, change);
+            keep_order(&mut fifo.queue, self, slot, change);
             self.fifo = Some(fifo);
         }
     }

@@ -7,7 +7,6 @@
 
 use std::ops::Range;
 
-use faultline_design::sort_by_rank;
 use faultline_sim::{NodeId, Span};
 
 use super::{Backlog, HEARTBEAT_TIMEOUT};
@@ -62,9 +61,8 @@ impl Mirrors {
         }
         let peers = cx.own_part().nodes().filter(|node| *node != me);
         self.peers = peers.map(|node| (node, Span::ZERO)).collect();
-        sort_by_rank(&mut self.peers, |(node, _)| {
-            [plan.zone_of(*node) == plan.zone_of(me), *node < me].map(u64::from)
-        });
+        self.peers
+            .sort_by_key(|(node, _)| (plan.zone_of(*node) == plan.zone_of(me), *node < me));
         if cx.out.disk().backlog.copies.is_empty() {
             let first = u64::from(cx.out.incarnation()) * POSITIONS_PER_DISK;
             cx.write_backlog(|backlog| {

@@ -1,7 +1,5 @@
 //! Orders the nodes within each tier, so that few connections cross.
 
-use faultline_design::sort_by_rank;
-
 use super::tiers::Tiers;
 
 /// How many times the tiers are sorted backwards and forwards. More seldom help.
@@ -70,11 +68,10 @@ impl Tiers {
         let moves = |node: &usize| reference_tier != tier && !edges[*node].is_empty();
         let mut moving = self.members[tier].clone();
         moving.retain(moves);
-        sort_by_rank(&mut moving, |&node| {
+        moving.sort_by_cached_key(|&node| {
             let sum: usize = edges[node].iter().map(|other| position[*other]).sum();
             let mean = sum * 1_000 / edges[node].len();
-            let side = self.side(node).abs_diff(i8::MIN).into();
-            [mean, position[node], side, self.part[node]].map(|rank| rank as u64)
+            (mean, position[node], self.side(node), self.part[node])
         });
         let slots = self.members[tier].iter_mut().filter(|node| moves(node));
         slots.zip(moving).for_each(|(slot, node)| *slot = node);

@@ -1,6 +1,5 @@
 //! Computes the curves of the connections, and the positions of their insert buttons.
 
-use faultline_design::sort_by_rank;
 use faultline_view::display::{Bounds, Point, Rect};
 
 use super::place::Places;
@@ -99,7 +98,7 @@ pub(super) fn all(tiers: &Tiers, plan: &Plan, places: &Places) -> Vec<Route> {
     let mut routes: Vec<Route> = tiers.paths.iter().map(route).collect();
     // Place the buttons of short connections first, because they have the fewest possible places.
     let mut order: Vec<usize> = (0..routes.len()).collect();
-    sort_by_rank(&mut order, |index| [routes[*index].length() as u64]);
+    order.sort_by_cached_key(|index| routes[*index].length() as u64);
     let mut taken = Vec::new();
     for index in order {
         place_plus(&mut routes[index], &taken, places, plan.sizes.plus_radius());

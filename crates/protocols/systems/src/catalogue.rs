@@ -1,59 +1,59 @@
 //! The list of all systems. `docs/systems.md` explains how to add one.
 
 use crate::SystemInfo;
+use crate::checker::Checker;
 
-/// Calls a macro with the modules of all systems, in the order of the course.
-#[cfg(feature = "view")]
-#[macro_export]
-macro_rules! each_system {
-    ($callback:ident) => {
-        $crate::each_system_and! { $callback studio }
-    };
-}
+/// Derives everything that has to name each system: its re-export, the registry, the table of
+/// checkers and `each_system!`. These are separate items, so that the page can link one system
+/// without the others. `$d` must be a dollar sign, which the inner macro needs.
+macro_rules! register {
+    ($d:tt $($family:ident::$system:ident $([$($checkers:path),+])?,)*) => {
+        $(pub use $family::$system;)*
 
-/// Calls a macro with the modules of all systems but the studio, which needs the feature `view`.
-#[cfg(not(feature = "view"))]
-#[macro_export]
-macro_rules! each_system {
-    ($callback:ident) => {
-        $crate::each_system_and! { $callback }
-    };
-}
+        static REGISTRY: &[&SystemInfo] = &[
+            $(&$system::INFO,)*
+            #[cfg(feature = "view")]
+            &crate::studio::INFO,
+        ];
 
-#[doc(hidden)]
-#[macro_export]
-macro_rules! each_system_and {
-    ($callback:ident $($optional:ident)*) => {
-        $callback! {
-            service
-            rate_limit
-            sharding
-            gossip
-            bully
-            quorum
-            capstone
-            registry
-            breaker
-            stampede
-            raft
-            canary
-            datacenter
-            own_nodes
-            maelstrom
-            rpc
-            transactions
-            kv
-            $($optional)*
+        /// Each system's module name, with its lists of checkers.
+        const CHECKERS: &[(&str, &[&[Checker]])] =
+            &[$((stringify!($system), &[$($($checkers),+)?])),*];
+
+        /// Calls a macro with the modules of all systems, in the order of the course.
+        #[cfg(feature = "view")]
+        #[macro_export]
+        macro_rules! each_system {
+            ($d callback:ident) => { $d callback! { $($system)* studio } };
         }
     };
 }
 
-macro_rules! list {
-    ($($system:ident)*) => {
-        static REGISTRY: &[&SystemInfo] = &[$(&crate::$system::INFO),*];
-    };
+// In the order of the course, each with its checkers if it has any. The studio comes last, and only
+// with the feature `view`.
+register! { $
+    faultline_load::service [service::checkers::CHECKERS],
+    faultline_load::rate_limit [rate_limit::checkers::CHECKERS],
+    faultline_replication::sharding [sharding::checkers::CHECKERS],
+    faultline_replication::gossip,
+    faultline_replication::bully,
+    faultline_replication::quorum,
+    faultline_programmable::capstone [capstone::checkers::CHECKERS],
+    faultline_load::registry,
+    faultline_load::breaker,
+    faultline_load::stampede,
+    faultline_consensus::raft,
+    faultline_consensus::canary,
+    faultline_programmable::datacenter [datacenter::CHECKERS],
+    faultline_programmable::own_nodes [
+        own_nodes::checkers::CHECKERS,
+        own_nodes::raft_checkers::CHECKERS
+    ],
+    faultline_programmable::maelstrom [maelstrom::checkers::CHECKERS],
+    faultline_load::rpc,
+    faultline_consensus::transactions,
+    faultline_consensus::kv,
 }
-each_system!(list);
 
 /// Every system, in the order of the course.
 pub fn registry() -> &'static [&'static SystemInfo] {
@@ -65,6 +65,17 @@ pub fn registry() -> &'static [&'static SystemInfo] {
 pub fn find(name: &str) -> Option<&'static SystemInfo> {
     let built_in = REGISTRY.iter().copied().find(|info| info.name == name);
     built_in.or_else(|| crate::protocol::find(&|info, _| info.name == name))
+}
+
+/// The [checkers](crate::checker) that a system offers to test suites, by its public name.
+pub fn checkers(system: &str) -> impl Iterator<Item = &'static Checker> + use<> {
+    let module = module_name(system);
+    let entry = CHECKERS.iter().find(|(name, _)| *name == module);
+    entry
+        .into_iter()
+        .flat_map(|(_, lists)| *lists)
+        .copied()
+        .flatten()
 }
 
 /// The name of a system's module: the system's name with an underscore for each hyphen. The system

@@ -27,7 +27,6 @@ struct Guide;
 struct DeriveExample;
 
 pub mod catalogue;
-mod checkers;
 #[doc(hidden)]
 pub mod designs;
 mod first_sweeps;
@@ -35,14 +34,10 @@ mod first_sweeps;
 pub mod live;
 pub mod theory;
 
-pub use catalogue::{find, module_name, registry};
-pub use checkers::checkers;
-pub use faultline_consensus::{canary, kv, raft, transactions};
-pub use faultline_load::{breaker, rate_limit, registry, rpc, service, stampede};
+pub use catalogue::*;
 #[doc(hidden)]
 pub use faultline_programmable::scenario_program;
-pub use faultline_programmable::{capstone, datacenter, hosted, maelstrom, own_nodes, stdio};
-pub use faultline_replication::{bully, gossip, quorum, sharding};
+pub use faultline_programmable::{hosted, stdio};
 pub use faultline_runtime::*;
 #[cfg(feature = "view")]
 #[doc(hidden)]

@@ -14,27 +14,29 @@
 
 mod settings;
 
-macro_rules! test_each {
-    ($($system:ident)*) => {
-        const TESTED: &[&str] = &[$(faultline_systems::$system::INFO.name),*];
-        $(
-            #[test]
-            fn $system() {
-                settings::assert_legible(&faultline_systems::$system::INFO, |_| {});
-            }
-        )*
+macro_rules! test_unless_programmed {
+    (capstone) => {};
+    (datacenter) => {};
+    (own_nodes) => {};
+    (maelstrom) => {};
+    ($system:ident) => {
+        #[test]
+        fn $system() {
+            settings::assert_legible(&faultline_systems::$system::INFO, |_| {});
+        }
     };
 }
 
-test_each! {
-    service rate_limit sharding gossip bully quorum registry breaker stampede raft canary rpc
-    transactions kv studio
+macro_rules! test_each {
+    ($($system:ident)*) => { $(test_unless_programmed!($system);)* };
 }
 
+faultline_systems::each_system!(test_each);
+
 #[test]
-fn every_system_that_needs_no_program_is_tested() {
+fn only_the_systems_that_need_a_program_are_left_out() {
     let systems = faultline_systems::registry().iter();
-    let expected = systems.filter(|system| !settings::needs_program(system));
-    let expected: Vec<&str> = expected.map(|system| system.name).collect();
-    assert_eq!(TESTED, expected);
+    let programmed = systems.filter(|system| settings::needs_program(system));
+    let names: Vec<&str> = programmed.map(|system| system.name).collect();
+    assert_eq!(names, ["capstone", "datacenter", "lab", "maelstrom"]);
 }

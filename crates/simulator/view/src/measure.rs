@@ -38,6 +38,32 @@ pub fn fit(text: &str, limit: f32, size: f32, weight: Weight, family: Family) ->
     (text, false)
 }
 
+/// Breaks a text into lines: at `separator` if possible, else at a space, else within a word. The
+/// separator at a break is dropped. `fitting` returns the longest prefix of a text that fits a line.
+pub fn wrap<'a>(
+    text: &'a str,
+    separator: &str,
+    fitting: impl Fn(&'a str) -> &'a str,
+) -> Vec<&'a str> {
+    let mut lines = Vec::new();
+    let mut rest = text;
+    loop {
+        let prefix = fitting(rest);
+        // If not even one character fits, more lines would not help.
+        let end = if prefix.is_empty() || prefix.len() == rest.len() {
+            rest.len()
+        } else {
+            let gap = prefix.rfind(separator).or(prefix.rfind(' '));
+            gap.unwrap_or(prefix.len())
+        };
+        lines.push(&rest[..end]);
+        rest = rest[end..].trim_start_matches(separator).trim_start();
+        if rest.is_empty() {
+            return lines;
+        }
+    }
+}
+
 /// A character's advance width in ems.
 fn advance(c: char, weight: Weight, family: Family) -> f32 {
     // The table begins with printable ASCII, which needs no search.
@@ -89,5 +115,17 @@ mod tests {
             fit(text, 0.0, 12.0, Weight::Regular, Family::Sans),
             ("", true)
         );
+    }
+
+    #[test]
+    fn lines_break_at_a_separator_then_at_a_space_then_within_a_word() {
+        let lines = |text, separator, columns: usize| {
+            wrap(text, separator, |rest| &rest[..rest.len().min(columns)])
+        };
+        assert_eq!(lines("a b, c d, e", ", ", 8), ["a b", "c d, e"]);
+        assert_eq!(lines("one two three", ", ", 8), ["one two", "three"]);
+        assert_eq!(lines("a partition", " ", 5), ["a", "parti", "tion"]);
+        assert_eq!(lines("no room", " ", 0), ["no room"]);
+        assert_eq!(lines("", " ", 5), [""]);
     }
 }

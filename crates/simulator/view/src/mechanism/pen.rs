@@ -59,6 +59,20 @@ impl TextStyle {
         measure::width(content, self.size, self.weight, Family::Sans)
     }
 
+    /// Breaks a text into lines that fit a width.
+    #[must_use]
+    pub fn wrap<'a>(&self, content: &'a str, width: f32) -> Vec<&'a str> {
+        measure::wrap(content, " ", |rest| {
+            let ends = rest.char_indices().map(|(at, last)| at + last.len_utf8());
+            // The space at a break takes no room.
+            let fits = |prefix: &&str| self.width(prefix.trim_end()) <= width;
+            ends.map(|end| &rest[..end])
+                .take_while(fits)
+                .last()
+                .unwrap_or_default()
+        })
+    }
+
     /// The distance from one line to the next.
     #[must_use]
     pub fn line_height(&self) -> f32 {

@@ -2,7 +2,7 @@
 
 use faultline_runtime::Scene;
 use faultline_view::display::{Dash, Family, Point, Rect, Stroke};
-use faultline_view::mechanism::{Badge, Pen, TextStyle};
+use faultline_view::mechanism::{Badge, Pen};
 use faultline_view::{Label, Tone, measure};
 
 use crate::raft::client::{Client, automatic_number};
@@ -151,7 +151,7 @@ impl ChatWindow {
         let mut fitting = Vec::new();
         let mut used = 0.0;
         for bubble in &self.0 {
-            let lines = wrap(&bubble.text, message_area.width - unit * 2.2, style);
+            let lines = style.wrap(&bubble.text, message_area.width - unit * 2.2);
             let height = line * (lines.len() + 1) as f32 + unit * 0.5;
             if used + height > message_area.height {
                 break;
@@ -223,23 +223,4 @@ impl ChatWindow {
             x += width + gap;
         }
     }
-}
-
-/// Breaks a text into lines: between words, or within a word that is longer than a line.
-fn wrap(text: &str, width: f32, style: TextStyle) -> Vec<&str> {
-    let mut lines = Vec::new();
-    let mut rest = text;
-    while style.width(rest) > width {
-        let ends = rest.char_indices().map(|(at, _)| at).skip(1);
-        let ends = ends.take_while(|at| style.width(&rest[..*at]) <= width);
-        let Some(end) = ends.last() else { break };
-        let space = rest[..end]
-            .rfind(' ')
-            .filter(|_| !rest[end..].starts_with(' '));
-        let (line, after) = rest.split_at(space.unwrap_or(end));
-        lines.push(line);
-        rest = after.trim_start();
-    }
-    lines.push(rest);
-    lines
 }

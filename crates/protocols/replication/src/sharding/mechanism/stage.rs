@@ -242,29 +242,11 @@ fn heading(shards: &Shards, rect: Rect, alignment: Alignment, pen: &mut Pen) {
     {
         // Inside the ring, each sentence starts a line.
         let pieces = text.split_inclusive(|end| centered && end == '.');
-        for line in pieces.flat_map(|piece| wrapped(piece.trim_start(), style, rect.width)) {
+        for line in pieces.flat_map(|piece| style.wrap(piece.trim_start(), rect.width)) {
             pen.text(line, at.moved(0.0, style.line_height() / 2.0), style);
             at.y += style.line_height();
         }
     }
-}
-
-/// Breaks a text at spaces into lines that fit a width.
-fn wrapped(mut text: &str, style: TextStyle, width: f32) -> Vec<&str> {
-    let mut lines = Vec::new();
-    while style.width(text) > width {
-        let spaces = text.rmatch_indices(' ').map(|(at, _)| at);
-        let Some(at) = spaces
-            .into_iter()
-            .find(|at| style.width(&text[..*at]) <= width)
-        else {
-            break;
-        };
-        lines.push(&text[..at]);
-        text = &text[at + 1..];
-    }
-    lines.push(text);
-    lines
 }
 
 /// Whether the ring has a key that the reader can move.

@@ -54,20 +54,13 @@ impl Column {
         self.wrap(&phrases.join(" · "), " · ", font, tone);
     }
 
-    fn wrap(&mut self, mut rest: &str, separator: &str, (size, weight): Font, tone: Tone) {
+    fn wrap(&mut self, content: &str, separator: &str, (size, weight): Font, tone: Tone) {
         self.sentences
-            .push(format!("{}.", rest.trim_end_matches('.')));
-        while !rest.is_empty() {
-            let (mut line, is_cut) = measure::fit(rest, self.width, size, weight, Family::Sans);
-            if is_cut {
-                line = &line[..line
-                    .rfind(separator)
-                    .or(line.rfind(' '))
-                    .unwrap_or(line.len())];
-            }
-            rest = rest[line.len()..]
-                .trim_start_matches(separator)
-                .trim_start();
+            .push(format!("{}.", content.trim_end_matches('.')));
+        let width = self.width;
+        let fitting = |rest| measure::fit(rest, width, size, weight, Family::Sans).0;
+        let lines = measure::wrap(content, separator, fitting);
+        for line in lines.into_iter().filter(|line| !line.is_empty()) {
             let text = Text {
                 content: self.list.add_str(line),
                 at: Point::new(0.0, self.height + size),

@@ -35,6 +35,9 @@ window.fitFaults = () => {
   for (const words of shown("[data-fills-phone] .words")) {
     expectInFull("text", [words]);
     if (words.clientHeight < TEXT_MIN_PX) faults.push("there is no room for the text");
+    const arrow = getComputedStyle(words, "::after");
+    const overlap = parseFloat(arrow.width) + parseFloat(arrow.marginRight);
+    if (arrow.visibility === "visible" && overlap > 0.5) faults.push("the scroll arrow covers the text");
   }
   if (document.documentElement.scrollWidth > innerWidth) faults.push("the page is too wide");
   return faults;

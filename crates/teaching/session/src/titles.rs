@@ -1,9 +1,10 @@
 //! The titles of the runs in a comparison.
 //!
-//! An author's titles hold only while the settings and commands are the author's. Otherwise the
-//! titles are derived from whatever tells the runs apart. The run keeps the author's words, so they
-//! come back with the author's settings.
+//! An author's title holds while the commands, and the settings that it can describe, are the
+//! author's. Otherwise it is derived from whatever tells the runs apart. The run keeps the author's
+//! words, so they come back with the author's settings.
 
+mod authored;
 mod derived;
 
 use std::cell::RefCell;
@@ -34,7 +35,7 @@ pub(crate) struct Titles {
     run: Run,
     commands: Vec<TimedCommand>,
     inputs: Inputs,
-    /// Each pane's derived title and term; none while the author's titles still apply.
+    /// Each pane's title and term; none while the run is just as its author made it.
     derived: Option<Vec<[Label; 2]>>,
     compared: Vec<&'static ParamSpec>,
 }
@@ -112,8 +113,19 @@ impl Session {
             } else {
                 authored.is_empty() || authored.iter().any(|other| self.is_as_authored(other))
             };
+            let derive = || {
+                let mut titles = derived::titles(self, &compared, &values);
+                if !self.is_compared() && self.has_program_and_commands_of(&authored[0]) {
+                    for (pane, title) in titles.iter_mut().enumerate() {
+                        if let Some(kept) = authored::title(self, pane, &values) {
+                            *title = kept;
+                        }
+                    }
+                }
+                titles
+            };
             Rc::new(Titles {
-                derived: (!are_titles_accurate).then(|| derived::titles(self, &compared, &values)),
+                derived: (!are_titles_accurate).then(derive),
                 run: self.run.clone(),
                 commands: self.placed.iter().map(Placed::command).collect(),
                 inputs,
@@ -145,11 +157,12 @@ impl Session {
 
     fn is_as_authored(&self, authored: &Run) -> bool {
         let values = self.panes.iter().map(|pane| pane.lab.values());
-        // The author's titles no longer hold if the settings differ, or if the learner has added a
-        // program, which may replace the algorithm that a title names.
-        if authored.code.is_empty() && self.code() != self.system().source()
-            || !values.eq(&self.values_of_panes(authored))
-        {
+        values.eq(&self.values_of_panes(authored)) && self.has_program_and_commands_of(authored)
+    }
+
+    fn has_program_and_commands_of(&self, authored: &Run) -> bool {
+        // A program that the learner has added may replace the algorithm that a title names.
+        if authored.code.is_empty() && self.code() != self.system().source() {
             return false;
         }
         // During a goal, keep the author's titles even though the learner's moves change the

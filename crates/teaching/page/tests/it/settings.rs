@@ -115,6 +115,46 @@ fn titles_name_what_tells_the_runs_apart() {
 }
 
 #[test]
+fn an_authors_title_outlasts_a_slider_that_it_does_not_describe() {
+    let after = |step: &str, value: &str| {
+        let mut tab = Tab::paused(&format!("#/{step}"));
+        let control = tab.state.step_control().unwrap();
+        tab.send(control.set(value)).rest().titles()
+    };
+    assert_eq!(
+        after("04-rate-limiting?step=polite", "8"),
+        [["Keeps asking", ""], ["Waits", "Retry-After"]]
+    );
+    assert_eq!(
+        after("08-gossip?step=rumour", "3"),
+        [["Push for ever", ""], ["Push for two rounds", "Fanout: 3"]]
+    );
+    assert_eq!(
+        after("09-bully?step=patience", "2s"),
+        [["Timeout of 1 s", ""], ["Timeout: 2 s", ""]]
+    );
+}
+
+#[test]
+fn an_authors_title_gives_way_if_it_quotes_a_shared_setting_that_has_changed() {
+    for (step, name, value, outdated) in [
+        (
+            "02-scaling?step=ten-workers",
+            "concurrency",
+            "8",
+            "5 at once",
+        ),
+        ("06-quorums?step=compared", "n", "5", "of three"),
+        ("08-gossip?step=rumour", "mode", "pull", "Push"),
+    ] {
+        let mut tab = Tab::paused(&format!("#/{step}"));
+        assert_says(format!("{:?}", tab.titles()), outdated);
+        let titles = format!("{:?}", tab.adjust(name, value).rest().titles());
+        assert!(!titles.contains(outdated), "{titles}");
+    }
+}
+
+#[test]
 fn a_fork_is_named_after_what_was_changed_in_it() {
     let mut tab = Tab::paused("#/bully");
     assert_eq!(tabs(tab.press("b")), ["As it was", "Changed"]);

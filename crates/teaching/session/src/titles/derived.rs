@@ -10,9 +10,9 @@ use crate::{Session, label};
 
 /// The maximum length of a title. It must fit in a tab and, with its term, in half of the stage.
 const MAX_TITLE_CHARS: usize = 36;
-const MAX_TERM_CHARS: usize = 48;
+pub(super) const MAX_TERM_CHARS: usize = 48;
 /// Separates a title's phrases. It is a middle dot because labels and commands contain commas.
-const SEPARATOR: &str = " \u{b7} ";
+pub(super) const SEPARATOR: &str = " \u{b7} ";
 
 /// Each pane's title and term. `authored` has the values that the panes' author gave them.
 pub(super) fn titles(
@@ -62,7 +62,11 @@ fn without_program(session: &Session, values: &Values) -> Option<Lab> {
 
 /// A phrase for each compared setting of a pane. Settings in which the panes still differ come
 /// first.
-fn setting_phrases(session: &Session, pane: usize, compared: &[&ParamSpec]) -> Vec<String> {
+pub(super) fn setting_phrases(
+    session: &Session,
+    pane: usize,
+    compared: &[&ParamSpec],
+) -> Vec<String> {
     let value = |pane: usize, spec: &ParamSpec| session.lab(pane).values().get(spec.name);
     let is_shared = |spec: &&&ParamSpec| {
         (1..session.pane_count()).all(|other| value(other, spec) == value(0, spec))

@@ -40,7 +40,7 @@ pub fn faults_at_stops(lesson: &Lesson, slider: &StepSlider) -> Vec<String> {
         }
         moved.send(control.set(&stop.to_string())).rest();
         let case = format!("{address}, {} = {stop}", slider.param);
-        println!("{case}\n    {}", moved.text());
+        println!("{case}\n    {:?}\n    {}", moved.titles(), moved.text());
         let summary = moved.state.playback().summary().expect(&case);
         let sessions = [unmoved.session(), moved.session()];
         let mut found = faults_in(summary, sessions, &slider.says);

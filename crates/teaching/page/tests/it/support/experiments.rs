@@ -288,7 +288,23 @@ fn assert_no_silent_failure(tab: &Tab, before: &Run, changed: Key) {
     }
 }
 
-/// Whether a title is the system's own for the run, or names only values and commands that it has.
+/// Whether a title is its author's, on a pane that still has the settings that set it apart.
+fn is_authors_title(session: &Session, pane: usize, title: &str) -> bool {
+    let lesson = session.lesson().unwrap();
+    let run = lesson.moment(session.step_index());
+    if run.panes.get(pane).is_none_or(|own| own.title != title) {
+        return false;
+    }
+    let authored = Session::open_among(&[session.system()], &COURSE, Run { at: 0, ..run }).unwrap();
+    let value = |session: &Session, pane: usize, name: &str| session.lab(pane).values().get(name);
+    authored
+        .compared_params()
+        .iter()
+        .all(|spec| value(&authored, pane, spec.name) == value(session, pane, spec.name))
+}
+
+/// Whether a title is the system's own for the run, or is still its author's, or names only values
+/// and commands that the run has.
 pub fn is_true_title(session: &Session, pane: usize, [title, term]: &[String; 2]) -> bool {
     let lab = session.lab(pane);
     let view = lab.view();
@@ -326,7 +342,12 @@ pub fn is_true_title(session: &Session, pane: usize, [title, term]: &[String; 2]
             _ => false,
         }
     };
-    let phrases = title.split(" \u{b7} ").chain(term.split(" \u{b7} "));
+    let is_authors = is_authors_title(session, pane, title);
+    if is_authors && session.edits().panes[pane].term == *term {
+        return true;
+    }
+    let derived_title = title.split(" \u{b7} ").filter(|_| !is_authors);
+    let phrases = derived_title.chain(term.split(" \u{b7} "));
     let mut complete_phrases =
         phrases.filter(|phrase| !phrase.is_empty() && !phrase.ends_with('\u{2026}'));
     complete_phrases.all(is_true)

@@ -84,6 +84,8 @@ impl PageView<'_> {
             revisable: self.state.revisable_setting(),
             questions: self.questions(),
             is_lesson: !self.state.content().is_playground(),
+            period: self.state.result_period(),
+            state: self.state_reader(),
             handover: Rc::clone(&self.site.handover),
             code_state: Rc::clone(&self.site.code_state),
         };

@@ -6,7 +6,6 @@ use faultline_page::state::{Modal, Slide};
 use yew::prelude::*;
 
 use super::ending;
-use super::remote::StateReader;
 use super::tools::{ModalProps, Tools};
 use super::view::PageView;
 use super::vote::Piece;
@@ -61,8 +60,6 @@ impl PageView<'_> {
         let content = if modal == Modal::WhatIf {
             self.what_if()
         } else {
-            let open_lesson = self.component.lesson.as_ref().ok();
-            let state = open_lesson.map(|lesson| StateReader::new(&lesson.state));
             let props = ModalProps {
                 modal,
                 site: self.site.clone(),
@@ -71,7 +68,7 @@ impl PageView<'_> {
                 steps: self.state.step_list(),
                 stage: Subject::of_stage(self.state),
                 staged_chart: self.component.staged_chart.clone(),
-                state: state.unwrap_or_default(),
+                state: self.state_reader(),
             };
             let content = Callback::from(move |tools: &'static Tools| (tools.modal)(&props));
             html! { <><Part<Tools> {content} />{ self.definitions() }</> }

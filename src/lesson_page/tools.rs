@@ -10,6 +10,7 @@ use faultline_page::share::image::Subject;
 use faultline_page::state::Modal;
 use faultline_page::{LessonState, Message};
 use faultline_run::Panes;
+use faultline_sim::Time;
 use futures_util::future::join;
 use web_sys::{File, Window};
 use yew::prelude::*;
@@ -56,6 +57,10 @@ pub struct PanelProps {
     pub questions: Html,
     /// Whether the run belongs to a step, and may hold the events of later ones.
     pub is_lesson: bool,
+    /// The end of the period of the stage's result, if it shows one.
+    pub period: Option<Time>,
+    /// The lesson's state, from which a file of that result is made.
+    pub state: StateReader,
     /// Holds the terminal while its panel is closed, and passes it to the next lesson.
     pub handover: Rc<Handover>,
     /// The state that outlives the code editor.
@@ -197,7 +202,7 @@ fn panel(props: &PanelProps) -> Html {
         Panel::Settings => settings::content(props),
         Panel::Inspect(Tab::Messages) => spacetime::content(workspace),
         Panel::Inspect(Tab::Log) => log::content(workspace),
-        Panel::Inspect(Tab::Charts) => charts::content(workspace),
+        Panel::Inspect(Tab::Charts) => charts::content(workspace, &props.state, props.period),
         Panel::Inspect(Tab::Figures) => figures::content(props),
         Panel::Code => code::content(code::Props {
             case: None,

@@ -6,6 +6,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::LessonPage;
+use super::remote::StateReader;
 use crate::app::Site;
 use crate::content::LessonRef;
 use crate::workspace::intent::Workspace;
@@ -39,6 +40,13 @@ impl<'a> PageView<'a> {
 
     pub fn lesson(&self) -> LessonRef {
         LessonRef(self.state.shared_lesson())
+    }
+
+    pub fn state_reader(&self) -> StateReader {
+        let open_lesson = self.component.lesson.as_ref().ok();
+        open_lesson.map_or_else(StateReader::default, |lesson| {
+            StateReader::new(&lesson.state)
+        })
     }
 
     /// Whether the step fills a phone's screen, with only its text scrolling.

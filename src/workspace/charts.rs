@@ -1,8 +1,8 @@
 //! The charts of a run: its metrics over time, and over many seeds.
 //!
 //! A run keeps no history of its metrics, so they are sampled from a copy of the run, for a few
-//! milliseconds per frame, as far as the run has been computed. After a change to the run, sampling
-//! restarts from the time of the change.
+//! milliseconds per frame, over the period of the stage's result or else as far as the run has been
+//! computed. After a change to the run, sampling restarts from the time of the change.
 
 pub mod drawn;
 mod many;
@@ -12,12 +12,14 @@ mod table;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_exports::{Export, ExportError, Format, millis};
 use faultline_page::metrics::chart_data::{self, Data};
 use faultline_page::metrics::names;
 use faultline_session::Session;
 use faultline_session::samples::Samples;
 use faultline_sim::{Span, Time};
 use faultline_systems::MetricSpec;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::download::{self, File};
@@ -25,6 +27,7 @@ use super::frames::{Frames, within};
 use super::intent::{Intent, Workspace};
 use crate::app::dom;
 use crate::app::el::{El, el};
+use crate::lesson_page::remote::StateReader;
 
 use many::Many;
 use plot::Plot;
@@ -41,13 +44,16 @@ const PICTURE_EVERY_MS: f64 = 120.0;
 const TABLE_EVERY_MS: f64 = 600.0;
 
 /// The charts in the *Inspect* panel.
-pub fn content(workspace: &Workspace) -> Html {
-    html! { <Charts workspace={workspace.clone()} /> }
+pub fn content(workspace: &Workspace, state: &StateReader, period: Option<Time>) -> Html {
+    html! { <Charts workspace={workspace.clone()} state={state.clone()} {period} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     workspace: Workspace,
+    state: StateReader,
+    /// The end of the period of the stage's result, if it shows one.
+    period: Option<Time>,
 }
 
 /// The selected view.
@@ -73,8 +79,9 @@ struct Charts {
 /// Sampling state, advanced in each animation frame.
 struct Sampled {
     samples: Samples,
-    /// The time up to which the run has been computed.
-    computed_until: Time,
+    period: Option<Time>,
+    /// The time up to which the run is sampled.
+    until: Time,
     every_ms: f64,
     last_update_ms: f64,
 }
@@ -87,29 +94,31 @@ enum Msg {
 }
 
 impl Sampled {
-    fn new(session: &Session) -> Self {
+    fn new(session: &Session, period: Option<Time>) -> Self {
         Self {
-            samples: Samples::new(session, sample_interval(session)),
-            computed_until: computed_until(session),
+            samples: Samples::new(session, sample_interval(session, period)),
+            period,
+            until: chart_data::sampled_until(session, period),
             every_ms: PICTURE_EVERY_MS,
             last_update_ms: 0.0,
         }
     }
 
     /// Catches up with the session. Returns whether its run has changed.
-    fn follow(&mut self, session: &Session) -> bool {
-        self.computed_until = computed_until(session);
-        if self.samples.every() == sample_interval(session) {
+    fn follow(&mut self, session: &Session, period: Option<Time>) -> bool {
+        self.until = chart_data::sampled_until(session, period);
+        let every = sample_interval(session, period);
+        if std::mem::replace(&mut self.period, period) == period && self.samples.every() == every {
             return self.samples.follow(session);
         }
-        self.samples = Samples::new(session, sample_interval(session));
+        self.samples = Samples::new(session, every);
         true
     }
 
     /// Samples for part of a frame. Returns whether sampling is done, and whether an update is due.
     fn run_slice(&mut self) -> (bool, bool) {
         let done = within(BUDGET_MS, || {
-            self.samples.step(self.computed_until, EVENTS_PER_BATCH)
+            self.samples.step(self.until, EVENTS_PER_BATCH)
         });
         let now_ms = dom::clock_ms();
         let is_update_due = done || now_ms - self.last_update_ms >= self.every_ms;
@@ -120,32 +129,44 @@ impl Sampled {
     }
 
     fn is_done(&self) -> bool {
-        self.samples.next() > self.computed_until
+        self.samples.next() > self.until
     }
 }
 
 /// A sampling interval that is fine enough for the chart.
-fn sample_interval(session: &Session) -> Span {
-    Samples::interval(axis_end(session) - Time::ZERO, MAX_ROWS)
+fn sample_interval(session: &Session, period: Option<Time>) -> Span {
+    Samples::interval(axis_end(session, period) - Time::ZERO, MAX_ROWS)
 }
 
 /// The end of the chart's time axis: not far beyond the computed part of the run, so that a new run
 /// is not squeezed against the edge. It grows in round steps, because each change means sampling
 /// again.
-fn axis_end(session: &Session) -> Time {
+fn axis_end(session: &Session, period: Option<Time>) -> Time {
+    let until = chart_data::sampled_until(session, period);
     // If nothing has been computed yet, the axis would be one nanosecond long, so use one second.
-    if computed_until(session) == Time::ZERO {
+    if until == Time::ZERO {
         return Time::from_secs(1).min(session.end());
     }
-    let length = Samples::interval(computed_until(session) - Time::ZERO, 1);
-    (Time::ZERO + length).min(session.end())
+    let length = Samples::interval(until - Time::ZERO, 1);
+    period.unwrap_or((Time::ZERO + length).min(session.end()))
 }
 
-/// How far all panes have been computed.
-fn computed_until(session: &Session) -> Time {
-    let panes = 0..session.pane_count();
-    let earliest = panes.map(|pane| session.lab(pane).furthest()).min();
-    earliest.unwrap_or(Time::ZERO).min(session.end())
+/// Writes an export a slice at a time, so that the page stays responsive.
+async fn write(mut export: Export) -> Result<File, ExportError> {
+    let mut file = File::new();
+    loop {
+        let mut outcome = Ok(());
+        let is_over = within(BUDGET_MS, || {
+            let progress = export.step(EVENTS_PER_BATCH, file.text());
+            let is_over = !progress.as_ref().is_ok_and(|progress| !progress.done);
+            outcome = progress.map(drop);
+            is_over
+        });
+        if is_over {
+            return outcome.map(|()| file);
+        }
+        dom::defer_update().await;
+    }
 }
 
 impl Component for Charts {
@@ -154,7 +175,8 @@ impl Component for Charts {
 
     fn create(ctx: &Context<Self>) -> Self {
         let player = &ctx.props().workspace.player;
-        let sampled = Rc::new(RefCell::new(player.read(Sampled::new)));
+        let sampled = player.read(|session| Sampled::new(session, ctx.props().period));
+        let sampled = Rc::new(RefCell::new(sampled));
         let work = sampled.clone();
         let link = ctx.link().clone();
         let frames = Frames::new(move || {
@@ -180,7 +202,7 @@ impl Component for Charts {
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let mut sampled = self.sampled.borrow_mut();
         let player = &ctx.props().workspace.player;
-        let has_changed = player.read(|session| sampled.follow(session));
+        let has_changed = player.read(|session| sampled.follow(session, ctx.props().period));
         if !sampled.is_done() {
             self.frames.wake();
         }
@@ -206,12 +228,7 @@ impl Component for Charts {
                 self.chosen = system.metrics.iter().find(|spec| spec.name == name);
                 self.read(ctx);
             }
-            Msg::Save => {
-                if !self.save(ctx) {
-                    let why = "Your browser blocked the download.";
-                    ctx.props().workspace.intend(Intent::Refuse(why.to_owned()));
-                }
-            }
+            Msg::Save => self.save(ctx),
         }
         true
     }
@@ -257,7 +274,8 @@ impl Charts {
                 self.first = player.read(|session| chart_data::default_metric(session, table));
             }
         }
-        let data = |spec| player.read(|session| Data::new(session, table, spec, axis_end(session)));
+        let end = player.read(|session| axis_end(session, sampled.period));
+        let data = |spec| player.read(|session| Data::new(session, table, spec, end));
         self.data = self.chosen.or(self.first).map(|spec| Rc::new(data(spec)));
     }
 
@@ -355,17 +373,39 @@ impl Charts {
         if sampled.is_done() {
             return indicator;
         }
-        let share = sampled.samples.next().as_nanos() as f64
-            / sampled.computed_until.as_nanos().max(1) as f64;
+        let share =
+            sampled.samples.next().as_nanos() as f64 / sampled.until.as_nanos().max(1) as f64;
         indicator.text(format!("{:.0}% measured", share * 100.0))
     }
 
-    fn save(&self, ctx: &Context<Self>) -> bool {
+    /// Saves the samples. For a result, the file is that of *Share*, which has the earlier run too.
+    fn save(&self, ctx: &Context<Self>) {
+        let workspace = ctx.props().workspace.clone();
         let sampled = self.sampled.borrow();
-        ctx.props().workspace.player.read(|session| {
+        let table = sampled.samples.table();
+        let last_sample = table.rows().last().map_or(Time::ZERO, |row| row.at);
+        let end = millis(sampled.period.unwrap_or(last_sample));
+        let qualifier = format!("until-{end}ms-over-time");
+        let name = (workspace.player).read(|session| download::name(session, &qualifier, "csv"));
+        let finish = move |file: Result<File, ExportError>| {
+            let why = match file.map(|file| file.save(&name, "text/csv")) {
+                Ok(true) => return,
+                Ok(false) => "Your browser blocked the download.".to_owned(),
+                Err(why) => why.to_string(),
+            };
+            workspace.intend(Intent::Refuse(why));
+        };
+        if sampled.period.is_none() {
             let mut file = File::new();
-            faultline_exports::table(session, sampled.samples.table(), file.text());
-            file.save(&download::name(session, "over-time", "csv"), "text/csv")
-        })
+            let player = &ctx.props().workspace.player;
+            player.read(|session| faultline_exports::table(session, table, file.text()));
+            return finish(Ok(file));
+        }
+        let every = Some(sampled.samples.every());
+        let export = (ctx.props().state).read(|state| state.export(0, Format::Csv { every }));
+        match export.unwrap_or(Err(ExportError::OnItsWay)) {
+            Ok(export) => spawn_local(async move { finish(write(export).await) }),
+            Err(why) => finish(Err(why)),
+        }
     }
 }

@@ -80,8 +80,10 @@ async fn the_table_the_file_and_the_command_line_agree(page: &Page) -> Result<()
     page.assert_accessible().await?;
 
     let (name, file) = saved::download_by_clicking(page, "#chart-csv").await?;
-    ensure!(name == "faultline-sharding-seed42-over-time.csv", "{name}");
     let lines: Vec<Vec<&str>> = file.lines().map(cells).collect();
+    let end = lines.last().context("an empty file")?[0];
+    let expected = format!("faultline-sharding-seed42-until-{end}ms-over-time.csv");
+    ensure!(name == expected, "{name}");
     let column = lines[0].iter().position(|head| *head == "keys_misplaced");
     let column = column.context("no such column")?;
     // The file has a row for every pane, the table a column.

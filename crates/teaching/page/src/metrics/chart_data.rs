@@ -40,6 +40,16 @@ pub struct Data {
     pub left_out: usize,
 }
 
+/// The time up to which the charts are sampled: the end of the result's `period`, so that they agree
+/// with the stage, or else as far as all panes have been computed.
+pub fn sampled_until(session: &Session, period: Option<Time>) -> Time {
+    period.unwrap_or_else(|| {
+        let panes = 0..session.pane_count();
+        let earliest = panes.map(|pane| session.lab(pane).furthest()).min();
+        earliest.unwrap_or(Time::ZERO).min(session.end())
+    })
+}
+
 /// The system's metrics that have a numeric value in some pane.
 pub fn numeric(session: &Session) -> Vec<&'static MetricSpec> {
     let mut numeric = BTreeSet::new();

@@ -14,21 +14,27 @@ impl LessonState {
         summary.map_or_else(|| self.session().now(), |summary| summary.end)
     }
 
+    /// The end of the result's period, if the stage has one that the *Charts* tab can sample.
+    pub fn result_period(&self) -> Option<Time> {
+        let summary = self.playback.summary()?;
+        (!self.session().needs_recording()).then_some(summary.end)
+    }
+
     /// Begins to write a file. `pane` matters only to a trace.
     ///
     /// # Errors
     /// The result is still being computed, or it does not fit in the format.
     pub fn export(&self, pane: usize, format: Format) -> Result<Export, ExportError> {
         let session = self.session();
-        let Some(summary) = self.playback.summary() else {
-            return Export::new(session, pane, format);
-        };
         if format == Format::RunFile {
             return match self.saved_comparison() {
                 Some(comparison) => Export::run_file(session, &comparison),
                 None => Export::new(session, pane, format),
             };
         }
+        let Some(summary) = self.playback.summary() else {
+            return Export::new(session, pane, format);
+        };
         let results = self.results(summary).ok_or(ExportError::OnItsWay)?;
         Export::of_results(session, pane, format, results)
     }

@@ -8,9 +8,11 @@ use faultline_experiments::{Side, questions};
 use faultline_page::clock;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
+use faultline_page::metrics::chart_data;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::share::animation::SIZE;
 use faultline_page::share::image::Subject;
+use faultline_session::samples::Samples;
 use faultline_sim::Span;
 use faultline_systems::MetricValue;
 use faultline_view::arrangement::Shown;
@@ -184,6 +186,40 @@ fn a_lessons_file_has_the_cursors_time_or_else_both_runs_of_its_slider() {
         titles(&rows)[2..],
         faultline_page::panes::titles(tab.session())
     );
+}
+
+#[test]
+fn the_charts_tab_samples_the_results_period_and_agrees_with_its_file() {
+    let mut playground = Tab::paused("#/service");
+    playground.adjust("policy", "random").seek(2_800).rest();
+    let mut lesson = Tab::open(TWO_STORES);
+    let control = lesson.state.step_control().unwrap();
+    assert_eq!(lesson.state.result_period(), None);
+    lesson.send(control.set("3")).rest();
+
+    for tab in [playground, lesson] {
+        let session = tab.session();
+        let end = chart_data::sampled_until(session, tab.state.result_period());
+        assert_eq!(end, tab.state.playback().summary().unwrap().end);
+        let every = Span::from_millis(100);
+        let mut samples = Samples::new(session, every);
+        assert!(samples.step(end, u64::MAX));
+        let mut charted = String::new();
+        faultline_exports::table(session, samples.table(), &mut charted);
+        let charted = csv::read(&charted).unwrap();
+
+        let saved = table(&tab, Format::Csv { every: Some(every) });
+        assert_eq!(titles(&saved).len(), 2 * session.pane_count());
+        let last_time = &saved.last().unwrap()["time_ms"];
+        assert_eq!(*last_time, end.as_millis_f64().to_string());
+        let later_run = saved.iter().filter(|row| !row["pane"].ends_with("before"));
+        assert!(later_run.clone().count() >= charted.len() - 1);
+        for (cells, row) in charted[1..].iter().zip(later_run) {
+            for (name, cell) in charted[0].iter().zip(cells) {
+                assert_eq!(row[name], *cell, "{name} at {}", cells[0]);
+            }
+        }
+    }
 }
 
 #[test]

@@ -17,14 +17,20 @@ pub struct SavedComparison {
     /// Whether one of the playground's questions led from the earlier run to this one. The two runs
     /// identify it, so questions can be reworded and reordered.
     pub is_question: bool,
-    /// The earlier run. None is stored where that is a lesson's own, or the first of two panes.
+    /// Whether a step's slider made the latest change, so that its result belongs to the step's
+    /// moment alone.
+    pub is_from_slider: bool,
+    /// The earlier run. None is stored where that is the first of two panes, or a lesson's own with
+    /// the same program.
     pub before: Option<Run>,
 }
 
 impl SavedComparison {
     /// Whether a parameter of an address belongs to a comparison.
     pub fn has_part(part: &str) -> bool {
-        part == "question" || part.starts_with("end=") || part.starts_with("before=")
+        matches!(part, "question" | "slider")
+            || part.starts_with("end=")
+            || part.starts_with("before=")
     }
 
     /// Reads a comparison's text. A damaged part is left out, since the run is still worth seeing.
@@ -34,6 +40,7 @@ impl SavedComparison {
         Self {
             end: end.unwrap_or(Time::ZERO),
             is_question: value("question") == Some(""),
+            is_from_slider: value("slider") == Some(""),
             before: value("before=").and_then(|code| Run::from_link(code).ok()),
         }
     }
@@ -45,6 +52,9 @@ impl fmt::Display for SavedComparison {
         write!(out, "end={}", self.end)?;
         if self.is_question {
             out.write_str("&question")?;
+        }
+        if self.is_from_slider {
+            out.write_str("&slider")?;
         }
         match self.before.as_ref().map(Run::to_link) {
             Some(Ok(code)) => write!(out, "&before={code}"),

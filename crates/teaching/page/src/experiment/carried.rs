@@ -5,8 +5,9 @@ use faultline_experiments::{Outcome, has_same_panes, is_same_run};
 use faultline_run::{Panes, Recorded, RecordingRequest, Run, SavedComparison};
 use faultline_session::Session;
 use faultline_sim::Time;
+use faultline_view::arrangement::Shown;
 
-use crate::state::Placement;
+use crate::state::{Placement, ViewChoice};
 use crate::{Effect, LessonState};
 
 /// The part of a comparison that must outlast the run's current outcome.
@@ -17,8 +18,21 @@ pub(crate) struct Carried {
     sides: Option<[Run; 2]>,
     /// The two runs in *Compare* while they answered a question.
     asked: Option<[Run; 2]>,
+    /// The earlier run and the later one, if *Compare* has left them overlaid because two panes
+    /// cannot differ in their seed or their program.
+    overlaid: Option<[Run; 2]>,
     /// The page was opened with an earlier run, so even an embed shows the result.
     is_linked: bool,
+}
+
+/// The effect of *Compare*.
+pub(crate) enum Compared {
+    /// The runs before and after the reader's change are side by side.
+    Change,
+    /// A run is beside a copy of itself.
+    Copy,
+    /// The earlier run stays in grey, behind the results of the later one.
+    Overlaid,
 }
 
 /// A comparison that waits for the page's code to load, or for its earlier run to be recorded.
@@ -40,28 +54,36 @@ impl LessonState {
             return Some(pending.saved.clone());
         }
         let outlook = &self.playback.outlook;
-        outlook.outcome()?;
+        if outlook.outcome().is_none() && !self.has_left_slider_moment() {
+            return None;
+        }
         let earlier = outlook.earlier().map(Outcome::run);
         let is_extended = session.end() > Time::ZERO + session.duration();
-        let before = earlier.filter(|run| self.content.is_playground() && self.may_precede(run));
+        let is_from_slider = self.experiment.slider.is_latest_control && self.has_moved_slider();
+        let before =
+            earlier.filter(|run| self.content.is_playground() || run.code != session.code());
         let stored = |run: &Run| {
             let mut run = run.with_all_params(session.system());
-            // A protocol's source is long, and the link has it once already.
-            if session.system().protocol.is_some() {
+            // An unedited protocol is left out, as it is from the run itself.
+            if run.code == session.system().source() {
                 run.code.clear();
             }
             Run { at: 0, ..run }
         };
-        (earlier.is_some() || self.has_two_sides() || is_extended).then(|| SavedComparison {
+        let is_needed = earlier.is_some() || self.has_two_sides() || is_extended || is_from_slider;
+        is_needed.then(|| SavedComparison {
             end: session.end(),
             is_question: outlook.question().is_some(),
+            is_from_slider,
             before: before.map(stored),
         })
     }
 
     /// Whether this is an embed that shows a comparison, with its title and its sentence.
     pub fn embeds_comparison(&self) -> bool {
-        self.content.placement() == Placement::Embedded && self.experiment.carried.is_linked
+        self.content.placement() == Placement::Embedded
+            && self.experiment.carried.is_linked
+            && !self.has_left_slider_moment()
     }
 
     /// Restores the comparison in the address that the page opens with.
@@ -71,6 +93,7 @@ impl LessonState {
         if session.is_compared() {
             self.selection.set_target(Panes::Only(1));
         }
+        self.experiment.slider.is_latest_control = saved.is_from_slider;
         let has_earlier_run = self.adopt(saved) || self.has_two_sides();
         self.experiment.carried.is_linked = has_earlier_run;
         if has_earlier_run && self.content.is_playground() {
@@ -93,29 +116,50 @@ impl LessonState {
         has_earlier_run
     }
 
-    /// A lesson compares with its own run, whatever a link says.
+    /// A lesson compares with its own run, and takes only that run's program from a link.
     fn open_earlier_run(&self, saved: &SavedComparison) -> Option<Session> {
         let session = self.session();
-        let is_playground = self.content.is_playground();
-        let mut run = if is_playground {
+        let mut run = if self.content.is_playground() {
             saved.before.clone()?
         } else {
             self.lesson().moment(session.step_index())
         };
-        if !is_playground || session.system().protocol.is_some() {
-            session.code().clone_into(&mut run.code);
-        }
+        let code = match &saved.before {
+            Some(before) if before.code.is_empty() => session.system().source(),
+            Some(before) => &before.code,
+            None => session.code(),
+        };
+        code.clone_into(&mut run.code);
         (run.at, run.steps) = (0, 0);
         let mut earlier = Session::open_among(&[session.system()], &Course::default(), run).ok()?;
         earlier.keep_until(session.end());
         let (run, current) = (earlier.edits(), session.edits());
         let is_comparable = has_same_panes(&run, &current) && !is_same_run(&run, &current);
-        (is_comparable && self.may_precede(&run)).then_some(earlier)
+        is_comparable.then_some(earlier)
     }
 
-    /// A link holds one program, so that it never passes on a version that its sender has replaced.
-    fn may_precede(&self, earlier: &Run) -> bool {
-        earlier.code.is_empty() || earlier.code == self.session().code()
+    /// The run that the one on the stage is compared with, or will be once both are recorded.
+    fn earlier_run(&self) -> Option<Run> {
+        let current = self.session().edits();
+        let pending = self.experiment.carried.pending.as_ref();
+        let pending = pending.filter(|pending| is_same_run(&pending.run, &current));
+        if let Some(earlier) = pending.and_then(|pending| pending.earlier.as_ref()) {
+            return Some(earlier.edits());
+        }
+        let outlook = &self.playback.outlook;
+        let is_replaced = |outcome: &&Outcome| {
+            self.content.is_playground()
+                && !outcome.is_of(&current)
+                && has_same_panes(outcome.run(), &current)
+        };
+        let earlier = outlook.outcome().filter(is_replaced).or(outlook.earlier());
+        earlier.map(|earlier| earlier.run().clone())
+    }
+
+    /// The earlier run, if *Compare* has left it in grey behind the run that is now on the stage.
+    pub(crate) fn overlaid_run(&self) -> Option<&Run> {
+        let [earlier, later] = self.experiment.carried.overlaid.as_ref()?;
+        is_same_run(later, &self.session().edits()).then_some(earlier)
     }
 
     fn has_two_sides(&self) -> bool {
@@ -124,28 +168,34 @@ impl LessonState {
     }
 
     /// Shows a pane beside its earlier run, or else beside a copy of itself. If that pane has not
-    /// changed, one of `others` that has is shown instead. Returns whether the two runs differ.
-    pub(crate) fn compare_pane(&mut self, pane: usize, others: Panes) -> bool {
+    /// changed, one of `others` that has is shown instead. An earlier run with another seed or program
+    /// stays in grey, and only a second press makes the copy.
+    pub(crate) fn compare_pane(&mut self, pane: usize, others: Panes) -> Compared {
+        let current = self.session().edits();
+        let mut earlier = self.earlier_run().filter(|_| !self.session().is_compared());
+        let is_unlike = |run: &mut Run| (run.seed, &run.code) != (current.seed, &current.code);
+        if let Some(unlike) = earlier.take_if(is_unlike)
+            && !(self.overlaid_run()).is_some_and(|known| is_same_run(known, &unlike))
+        {
+            self.experiment.carried.overlaid = Some([unlike, current]);
+            self.stage_view.choose(ViewChoice::Show(Shown::Result));
+            return Compared::Overlaid;
+        }
         let session = self.session();
-        let outlook = &self.playback.outlook;
-        let earlier = outlook.earlier().filter(|_| !session.is_compared());
-        let current = session.edits();
         let sides = |pane: usize| {
-            let before = session.pane_run(earlier?.run(), pane)?;
+            let before = session.pane_run(earlier.as_ref()?, pane)?;
             let after = session.pane_run(&current, pane)?;
-            // Panes share their seed and their program.
-            let fits = (before.seed, &before.code) == (after.seed, &after.code);
-            (fits && before != after).then_some([before, after])
+            (before != after).then_some([before, after])
         };
         let others = (0..session.pane_count()).filter(|other| others.contain(*other));
         let Some(sides) = std::iter::once(pane).chain(others).find_map(sides) else {
             self.try_change(|session| session.fork(pane));
-            return false;
+            return Compared::Copy;
         };
-        let is_question = outlook.question().is_some();
+        let is_question = self.question().is_some();
         self.try_change(|session| session.deferring(|session| session.fork_into(&sides)));
         self.experiment.carried.asked = self.session().sides().filter(|_| is_question);
-        true
+        Compared::Change
     }
 
     /// Brings the outlook's earlier run and question up to date, and returns whether they changed.
@@ -173,6 +223,7 @@ impl LessonState {
                 end,
                 is_question: outlook.question().is_some(),
                 before: Some(earlier.run().clone()),
+                ..SavedComparison::default()
             });
         }
     }
@@ -196,7 +247,9 @@ impl LessonState {
         let is_linked =
             is_linked.is_some_and(|pending| is_same_run(&pending.run, &session.edits()));
         if self.content.is_playground() && !is_linked && (is_question || !is_compared) {
-            let [first, _] = sides;
+            let [first, second] = sides;
+            let overlaid = self.overlaid_run().filter(|_| first == second);
+            let first = overlaid.cloned().unwrap_or(first);
             self.adopt(SavedComparison {
                 is_question,
                 before: (!is_compared).then_some(first),

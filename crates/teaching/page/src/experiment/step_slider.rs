@@ -23,7 +23,7 @@ use crate::update::settings::{with_setting, without_cursor};
 #[derive(Default)]
 pub(super) struct SliderUse {
     /// Whether the latest change of a setting was made with it.
-    is_latest_control: bool,
+    pub is_latest_control: bool,
     /// A run, and whether the slider is its only change. Finding that out starts several runs.
     examined: RefCell<Option<(Run, bool)>>,
 }

@@ -9,6 +9,7 @@ use faultline_view::Selection;
 use faultline_view::arrangement::Shown;
 
 use crate::activity::Entry;
+use crate::experiment::carried::Compared;
 use crate::intent::Intent;
 use crate::keys::Press;
 use crate::panel::Panel;
@@ -192,13 +193,17 @@ impl LessonState {
             Selection::None => Panes::All,
             _ => Panes::Only(pane),
         };
-        let shows_change = self.compare_pane(pane, others);
+        let news = match self.compare_pane(pane, others) {
+            Compared::Change => {
+                "Comparing the runs before and after your change. Further changes apply to the second."
+            }
+            Compared::Copy => {
+                "Comparing two runs. Your changes apply to the copy, and the original stays as it is."
+            }
+            Compared::Overlaid => return self.announce_comparison_notice(),
+        };
         // Send changes to the copy, since the reader will want to make it differ from the original.
         self.selection.set_target(Panes::Only(1));
-        self.status.announce(if shows_change {
-            "Comparing the runs before and after your change. Further changes apply to the second."
-        } else {
-            "Comparing two runs. Your changes apply to the copy, and the original stays as it is."
-        });
+        self.status.announce(news);
     }
 }

@@ -183,7 +183,6 @@ fn an_earlier_run_that_is_damaged_or_foreign_is_left_out() {
         forked.to_link().unwrap(),
         tab.session().run().to_link().unwrap(),
         changed(|run| run.params = vec![("nodes".into(), "1000000000".into())]),
-        changed(|run| run.code = "while True: pass".into()),
     ] {
         let address = format!("{}&question&before={code}", bare_address(&tab));
         assert_same_result(&alone, &tab.visit(&address));
@@ -261,7 +260,7 @@ fn compare_is_undone_or_ended_without_losing_the_question() {
 }
 
 #[test]
-fn compare_gives_each_run_its_own_commands_and_copies_a_run_whose_seed_has_changed() {
+fn compare_gives_each_run_its_own_commands() {
     let mut tab = Tab::paused(SERVICE);
     tab.seek(2_000).send(Press::Play).send(Press::Play);
     tab.choose("crash 1").rest().choose("crash 2").rest();
@@ -274,11 +273,53 @@ fn compare_gives_each_run_its_own_commands_and_copies_a_run_whose_seed_has_chang
         panes,
         [("crash 1", Panes::All), ("crash 2", Panes::Only(1))]
     );
+}
 
-    let mut tab = Tab::paused(SERVICE);
-    tab.send(Intent::Seed(7)).rest().send(Press::Compare);
-    let [first, second] = tab.session().sides().unwrap();
-    assert_eq!((first.seed, &first), (7, &second));
+#[test]
+fn compare_keeps_a_run_with_another_seed_in_grey_and_copies_only_on_a_second_press() {
+    for address in [SERVICE, THREE_POINTS] {
+        let [mut original, mut tab] = [(); 2].map(|()| Tab::paused(address));
+        original.send(Intent::Seed(7)).rest();
+        assert_says(original.sentence(), "other random choices");
+        tab.send(Intent::Seed(7)).rest();
+        tab.send(Message::ChooseView(ViewChoice::Show(Shown::Mechanism)));
+        assert!(!tab.send(Press::Compare).rest().session().is_compared());
+        let shown = tab.state.stage_view().shown(tab.state.playback());
+        assert_ne!(shown, Shown::Mechanism);
+        assert_says(tab.state.comparison_notice().unwrap(), "different seeds");
+        assert_same_result(&original, &tab);
+        assert_travels(&mut tab);
+
+        let [first, second] = tab.send(Press::Compare).rest().session().sides().unwrap();
+        assert_eq!((first.seed, &first), (7, &second));
+        assert_eq!(tab.state.comparison_notice(), None);
+        assert_same_result(&original, tab.press("z").rest());
+        assert_eq!(tab.press("z").rest().state.comparison_notice(), None);
+    }
+}
+
+#[test]
+fn a_link_shows_what_its_sender_saw_after_a_change_and_a_move_of_the_cursor() {
+    let mut by_slider = Tab::paused(THREE_POINTS);
+    move_slider(&mut by_slider);
+    let control = by_slider.state.step_control().unwrap();
+    let at_moment = by_slider.text();
+    let mut by_settings = Tab::paused(THREE_POINTS);
+    by_settings.adjust(control.spec.name, &control.value.to_string());
+
+    for (mut sender, has_result) in [(by_slider, false), (by_settings, true)] {
+        let reloaded = sender.seek(50).rest().reload();
+        assert_eq!(result(&sender).0.is_some(), has_result);
+        let embed = sender.visit(&format!("{}&embed", sender.address));
+        assert_eq!(embed.state.embeds_comparison(), has_result);
+        let file = sender.state.export(0, Format::RunFile).unwrap().finish();
+        for mut recipient in [reloaded, embed, open_file(&file.unwrap())] {
+            assert_eq!(recipient.text(), sender.text());
+            assert!(result(&recipient) == result(&sender), "the pictures differ");
+            recipient.send(control.set(&control.value.to_string()));
+            assert_eq!(recipient.rest().text(), at_moment);
+        }
+    }
 }
 
 #[test]

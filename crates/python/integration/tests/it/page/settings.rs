@@ -1,6 +1,8 @@
 //! Changing the settings of runs that have a program or a protocol in Python.
 
+use faultline_experiments::Side;
 use faultline_page::intent::Intent;
+use faultline_page::keys::Press;
 use faultline_page::playback::HasPlayback as _;
 
 use crate::support::experiments::{experiment, starts};
@@ -85,6 +87,38 @@ fn a_links_earlier_run_is_recorded_if_it_has_a_program() {
     let reloaded = tab.send(Intent::Seed(7)).reload();
     assert_says(tab.sentence(), "other random choices");
     assert_eq!(reloaded.sentence(), tab.sentence());
+}
+
+#[test]
+fn a_run_with_another_program_survives_a_link_an_embed_and_compare() {
+    let protocol = Tab::paused("#/two-generals").session().code().to_owned();
+    let edits = [1, 2].map(|count| format!("{protocol}# Edit {count}.\n"));
+    let hashes = [HASH.to_owned(), HASH.replace('7', "1")];
+    for (address, programs) in [("#/sharding", hashes), ("#/two-generals", edits)] {
+        let mut tab = Tab::paused(address);
+        for program in programs {
+            let summary = |tab: &Tab| tab.state.playback().summary().cloned().unwrap();
+            let expected = summary(tab.send(Intent::Code(program)).rest().send(Intent::Hold));
+            assert!(expected.figures(Side::Before, 0).is_some());
+            let mut reloaded = tab.reload();
+            let embed = tab.visit(&format!("{}&embed", tab.address));
+            assert!(!reloaded.send(Press::Compare).rest().session().is_compared());
+            let notice = reloaded.state.comparison_notice().unwrap();
+            assert_says(notice, "different programs");
+            assert!(summary(&reloaded) == expected && summary(&embed) == expected);
+        }
+    }
+}
+
+#[test]
+fn an_earlier_run_whose_program_fails_is_left_out() {
+    let mut tab = Tab::paused("#/service");
+    tab.adjust("policy", "random").rest().reload();
+    let (bare, _) = tab.address.split_once("&end=").unwrap();
+    let mut comparison = tab.state.saved_comparison().unwrap();
+    comparison.before.as_mut().unwrap().code = "while True: pass".into();
+    let opened = tab.visit(&format!("{bare}&{comparison}"));
+    assert_eq!(opened.sentence(), tab.visit(bare).sentence());
 }
 
 #[test]

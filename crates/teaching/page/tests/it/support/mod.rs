@@ -25,7 +25,7 @@ use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_storage::results::{self, GoalResult, Results};
 use faultline_storage::{Full, Store};
 
-use crate::engine::record;
+use crate::engine::{record, try_record};
 pub use tab::{Tab, assert_says, copy_of, opening, original};
 
 pub const SHARDING: &str = "#/05-sharding";

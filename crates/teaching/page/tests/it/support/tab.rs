@@ -31,7 +31,7 @@ use faultline_storage::bookmarks;
 use faultline_view::Selection;
 use faultline_view::display::Rect;
 
-use super::{COURSE, Device, FILES, InstantRecorder, ROADMAP, record};
+use super::{COURSE, Device, FILES, InstantRecorder, ROADMAP, record, try_record};
 
 const FRAME_MS: u32 = 100;
 /// A limit on waiting, longer than anything in a lesson plays for.
@@ -304,7 +304,7 @@ impl Tab {
             }
             Effect::RecordEarlierRun => {
                 if let Some(request) = self.state.earlier_recording() {
-                    let recorded = Some(record(&request));
+                    let recorded = try_record(&request).ok();
                     self.send(Message::EarlierRunRecorded(Box::new((request, recorded))));
                 }
             }

@@ -314,6 +314,12 @@ def held_back(cluster: Cluster) -> int:
     return cluster.count("held")
 
 
+@metric
+def balance_gap(cluster: Cluster) -> int:
+    """How far apart the replicas' balances are, in dollars."""
+    return max(balances(cluster)) - min(balances(cluster))
+
+
 # The pictures.
 
 COLOURS = {DEPOSIT: "blue", INTEREST: "green"}

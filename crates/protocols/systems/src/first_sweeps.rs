@@ -75,6 +75,11 @@ pub fn first_sweep(system: &str) -> Option<FirstSweep> {
         "outbox" => ("repeats_ignored", "latency=400ms..2.4s:400ms", ""),
         "byzantine" => ("attackers", "generals=3,4", "traitors=none,lieutenant"),
         "fsync" => ("slowest_write", "rate=30..120:30", "sync"),
+        "total-order" => (
+            "balance_gap",
+            "latency=500ms..4s:500ms",
+            "order=causal,sequencer",
+        ),
         _ => return None,
     };
     Some(FirstSweep {

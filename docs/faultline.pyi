@@ -325,7 +325,8 @@ class Violation(AssertionError):  # noqa: N818
 
 def metric(function: Any = ..., /, unit: str = "") -> Any:
     """Decorates a function of the `Cluster` that returns a number or a string
-    to chart and check."""
+    to chart and check. Return `None` while there is nothing to measure: it
+    reads 0, but leaves a gap in a sweep."""
 
 def results[F](function: F) -> F:
     """Decorates the function of the `Cluster` that returns the figures,

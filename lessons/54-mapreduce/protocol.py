@@ -361,12 +361,12 @@ def job_finishes(cluster: Cluster) -> None:
 
 
 @metric(unit="s")
-def job_time(cluster: Cluster) -> float:
+def job_time(cluster: Cluster) -> float | None:
     """When the output was complete, or 0 until then."""
     times: dict[str, float] = {}
     for e in cluster.events("published", by=FileSystem):
         times.setdefault(e.task, e.time)
-    return round(max(times.values()), 1) if len(times) == len(REDUCES) else 0
+    return round(max(times.values()), 1) if len(times) == len(REDUCES) else None
 
 
 @metric
@@ -398,7 +398,8 @@ def finishes_in_time(cluster: Cluster, lengths: float) -> None:
             text = f"{msg.src} sent Output a {msg.type} message"
             raise Violation(f"{text}, but only workers may.", at=msg.time)
     deadline = lengths * WORK
-    if not 0 < job_time(cluster) <= deadline:
+    seconds = job_time(cluster)
+    if seconds is None or seconds > deadline:
         published = cluster.events("published", by=FileSystem)
         done = {e.task for e in published if e.time <= deadline}
         missing = " or ".join(task for task in REDUCES if task not in done)

@@ -415,11 +415,11 @@ def newest_write(newest: Event | None, new: NewEvents) -> Event | None:
 
 
 @metric(unit="s")
-def write_latency(cluster: Cluster) -> float:
+def write_latency(cluster: Cluster) -> float | None:
     """How long the newest acknowledged write took."""
     if ok := newest_write(cluster):
         return round(ok.time - write_starts(cluster)[ok.number], 3)
-    return 0
+    return None
 
 
 @metric

@@ -312,9 +312,10 @@ def fsyncs(cluster: Cluster) -> int:
 
 
 @metric(unit="s")
-def slowest_write(cluster: Cluster) -> float:
+def slowest_write(cluster: Cluster) -> float | None:
     """The longest that the client has waited for an acknowledgement."""
-    return float(round(writes(cluster).slowest, 2))
+    slowest = writes(cluster).slowest
+    return float(round(slowest, 2)) if slowest else None
 
 
 def latest(cluster: Cluster) -> list[int]:

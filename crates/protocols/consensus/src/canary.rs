@@ -40,6 +40,7 @@ pub static INFO: SystemInfo = SystemInfo {
         "blocked",
         "messages_sent",
     ],
+    zero_times: &["blocked_ms"],
     guide: console::GUIDE,
     playground: PLAYGROUND,
     ..SystemInfo::of::<Canary>()

@@ -54,6 +54,7 @@ pub static INFO: SystemInfo = SystemInfo {
     commands: commands::SPECS,
     charts: &["committed", "leader", "term", "elections", "messages_sent"],
     stopwatches: &["election_ms"],
+    zero_times: &["leaderless_ms"],
     store: Some(Model::Kv),
     guide: console::GUIDE,
     playground: playground::PLAYGROUND,

@@ -44,6 +44,7 @@ pub static INFO: SystemInfo = SystemInfo {
     params: Settings::PARAMS,
     commands: commands::SPECS,
     charts: &["total", "commits", "aborts", "prepared", "messages_sent"],
+    zero_times: &["blocked_ms"],
     playground: PLAYGROUND,
     ..SystemInfo::of::<Transactions>()
 };

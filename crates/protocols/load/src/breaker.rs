@@ -47,6 +47,7 @@ pub static INFO: SystemInfo = SystemInfo {
     commands: commands::COMMANDS,
     charts: &["spared", "ok_percent", "attempts", "queue", "clients_open"],
     stopwatches: &["failed_after_recovery_ms"],
+    zero_times: &["waited_ms", "failed_after_recovery_ms"],
     guide: console::GUIDE,
     playground: PLAYGROUND,
     ..SystemInfo::of::<Breaker>()

@@ -204,6 +204,11 @@ impl System for Hosted {
         }
     }
 
+    fn is_unfinished(run: &Scene<Self>, metric: &str) -> bool {
+        let mut unmeasured = run.system.observer.unmeasured.iter();
+        unmeasured.any(|name| name == metric)
+    }
+
     fn metrics(run: &Scene<Self>) -> Metrics {
         let counts = run.counts();
         let names = Self::METRICS.iter().map(|spec| spec.name.into());

@@ -48,6 +48,7 @@ pub static INFO: SystemInfo = SystemInfo {
         rate::SPEC,
     ],
     charts: &["commands_processed", "messages_per_op", "latency_ms_p50"],
+    zero_times: &["stable_ms_p50", "stable_ms_max"],
     compares: &["passed", "messages_per_op", "latency_ms_p50"],
     duration: Span::from_secs(20),
     code: Some(CodeSpec {
@@ -204,6 +205,11 @@ fn owner(run: &Scene<Maelstrom>) -> Targets {
 
 impl System for Maelstrom {
     crate::host::system_basics!();
+
+    fn is_unfinished(run: &Scene<Self>, metric: &str) -> bool {
+        matches!(metric, "stable_ms_p50" | "stable_ms_max")
+            && run.system.stable_latencies.is_empty()
+    }
 
     metrics! { |run|
         /// 1 if the checker accepted the run, otherwise 0.

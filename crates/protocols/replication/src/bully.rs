@@ -39,6 +39,7 @@ pub static INFO: SystemInfo = SystemInfo {
     summary: "The live node with the highest ID leads. If it stops replying, the others hold an election.",
     params: Settings::PARAMS,
     charts: &["leader", "leaders", "elections", "messages_sent"],
+    zero_times: &["leaderless_ms", "two_leaders_ms"],
     guide: console::GUIDE,
     playground: PLAYGROUND,
     ..SystemInfo::of::<Bully>()

@@ -19,6 +19,7 @@ pub static INFO: SystemInfo = SystemInfo {
     params: &[params::SPEC],
     commands: crate::disruption::COMMANDS,
     charts: CHARTS,
+    zero_times: &["part.<name>.wait_ms_mean", "part.<name>.lag_ms"],
     duration: Span::from_secs(60),
     playground: Playground {
         scenarios: SCENARIOS,

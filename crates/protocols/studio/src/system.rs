@@ -312,6 +312,10 @@ impl System for Studio {
         metrics::read(run)
     }
 
+    fn is_unfinished(run: &Scene<Self>, metric: &str) -> bool {
+        metrics::is_wait_of_no_request(run, metric)
+    }
+
     fn text(run: &Scene<Self>) -> String {
         narration::summary(run)
     }

@@ -31,6 +31,9 @@ pub struct SystemInfo {
     /// The metrics by which learners' designs are compared, the main score first; empty if the
     /// system has no designs.
     pub compares: &'static [&'static str],
+    /// The metrics in units of time for which 0 is a result, such as the time without a leader. Any
+    /// other time reads 0 only while there has been nothing to measure.
+    pub zero_times: &'static [&'static str],
     /// Parameters that give an otherwise idle system a workload. A fault search starts with these.
     pub busy: &'static [(&'static str, &'static str)],
     /// The default length of a run.
@@ -64,6 +67,7 @@ impl SystemInfo {
             charts: &[],
             stopwatches: &[],
             compares: &[],
+            zero_times: &[],
             busy: &[],
             duration: Span::from_secs(30),
             code: None,
@@ -108,6 +112,11 @@ impl MetricSpec {
     pub const fn declared(name: &'static str, unit: &'static str, help: &'static str) -> Self {
         let help = help.trim_ascii_start();
         Self { name, unit, help }
+    }
+
+    /// Whether its unit is one of time.
+    pub fn is_time(&self) -> bool {
+        matches!(self.unit, "ms" | "s")
     }
 
     /// Fills in a pattern's placeholder: `node.<name>.keys` with "A" gives `node.A.keys`.

@@ -47,7 +47,7 @@ pub use spacetime::{MessageEdit, SpaceTimeModel, Window, message_command, space_
 pub use system::{OwnCommand, Programmable, ReadCommand, System};
 pub use topology::{on_circle, status, topology};
 
-use crate::{MetricValue, Metrics};
+use crate::{MetricSpec, MetricValue, Metrics};
 use model::LabModel;
 use scene::{DynScene, MonitoredScene, SystemCommand};
 
@@ -484,9 +484,13 @@ impl Lab {
     }
 
     /// Whether a metric's value is a measurement. It is not if it is a duration that has yet to
-    /// end, or the latency of no request at all, which reads 0.
+    /// end, or the latency or duration of nothing at all, which reads 0.
     pub fn is_measured(&self, metric: &str, value: &MetricValue) -> bool {
-        let is_empty = metric.starts_with("latency_ms") && *value == MetricValue::Float(0.0);
+        let info = self.info();
+        let needs_event = |spec: &MetricSpec| {
+            spec.is_time() && spec.describes(metric) && !info.zero_times.contains(&spec.name)
+        };
+        let is_empty = *value == MetricValue::Float(0.0) && info.metrics.iter().any(needs_event);
         !is_empty && !self.running().is_unfinished(metric)
     }
 

@@ -53,6 +53,8 @@ fn entry(protocol: &'static Protocol) -> SystemInfo {
         ),
         metrics,
         charts: leak(metrics.iter().take(CHARTS_MAX).map(|spec| spec.name)),
+        // A protocol's metric returns `None` if there is nothing to measure, so its 0 is a result.
+        zero_times: leak(metrics.iter().map(|spec| spec.name)),
         duration: protocol.duration,
         code: Some(CodeSpec {
             functions: &[],

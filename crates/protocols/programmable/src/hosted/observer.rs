@@ -37,6 +37,8 @@ pub struct Observer {
     pub invariants: &'static [Invariant],
     pub liveness: Vec<Liveness>,
     pub metrics: Rc<Metrics>,
+    /// The metrics that last returned `None`, and so read 0.
+    pub unmeasured: Rc<Vec<String>>,
     /// The blocks that the `@results` function returned last.
     pub results: Rc<Datum>,
     pub charts: Charts,
@@ -68,6 +70,7 @@ impl Observer {
             invariants: &setup.protocol.invariants,
             liveness: Vec::new(),
             metrics: Rc::new(metrics.map(|metric| zero(&metric.name)).collect()),
+            unmeasured: Rc::default(),
             results: Rc::new(Datum::None),
             charts: Charts::default(),
             scenery: Scenery::default(),
@@ -266,6 +269,8 @@ impl Observer {
         if let Datum::Dict(metrics) = metrics {
             let metric = |(name, value): &(Datum, Datum)| (plain(name).into(), metric_value(value));
             self.metrics = Rc::new(metrics.iter().map(metric).collect());
+            let unmeasured = metrics.iter().filter(|(_, value)| *value == Datum::None);
+            self.unmeasured = Rc::new(unmeasured.map(|(name, _)| plain(name)).collect());
         }
         if results != Datum::None {
             self.charts.record(&results, now.as_secs_f64());
@@ -353,6 +358,7 @@ fn read_invariant(fields: Fields, survives: &str) -> Invariant {
 
 fn metric_value(value: &Datum) -> MetricValue {
     match value {
+        Datum::None => MetricValue::Int(0),
         Datum::Int(number) => MetricValue::Int(*number),
         Datum::Float(number) if number.is_finite() => MetricValue::Float(*number),
         Datum::Bool(flag) => MetricValue::from(*flag),

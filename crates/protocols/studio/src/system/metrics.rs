@@ -220,6 +220,16 @@ fn zones(run: &Scene<Studio>) -> impl Iterator<Item = (String, Counts)> {
     })
 }
 
+/// Whether a metric is the mean wait at a part that has yet to serve a request.
+pub(super) fn is_wait_of_no_request(run: &Scene<Studio>, metric: &str) -> bool {
+    let name = metric.strip_suffix(".wait_ms_mean");
+    let Some(name) = name.and_then(|name| name.strip_prefix("part.")) else {
+        return false;
+    };
+    let mut parts = parts(run, has_queue).into_iter();
+    parts.any(|(id, part)| id == name && counts(run, part).served == 0)
+}
+
 fn has_queue(kind: Kind) -> bool {
     matches!(kind, Kind::Service | Kind::Database | Kind::Queue)
 }

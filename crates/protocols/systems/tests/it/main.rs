@@ -6,6 +6,7 @@ mod answer;
 mod catalogue;
 mod code;
 mod consensus_theory;
+mod durations;
 mod fault_composition;
 mod inspect;
 mod judge;

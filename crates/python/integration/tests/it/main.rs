@@ -26,6 +26,7 @@ mod response;
 mod saved;
 mod seeds;
 mod slips;
+mod sweeps;
 
 // Shared with the tests that do without the engine, which use other parts of them.
 #[allow(dead_code)]

@@ -104,7 +104,7 @@ pub trait System: Clone + 'static {
         false
     }
 
-    /// Whether a metric is a duration that has not ended, and so only counts the time so far.
+    /// Whether a metric has no result yet, such as a duration that only counts the time so far.
     fn is_unfinished(run: &Scene<Self>, metric: &str) -> bool {
         let _ = (run, metric);
         false

@@ -61,7 +61,7 @@ pub static INFO: SystemInfo = SystemInfo {
         },
     ],
     charts: &["informed", "messages_sent", "spread_ms"],
-    stopwatches: &["spread_ms", "catch_up_ms", "spread_rounds"],
+    stopwatches: &["spread_rounds"],
     guide: console::GUIDE,
     playground: PLAYGROUND,
     ..SystemInfo::of::<Gossip>()

@@ -483,7 +483,9 @@ fn the_caption_says_that_a_short_run_caps_a_duration() {
             .caption()
             .contains("only the time so far")
     };
-    assert!(warns("spread_ms") && !warns("messages_sent"));
+    assert!(warns("spread_rounds") && !warns("messages_sent"));
+    // An unfinished spread leaves a gap.
+    assert!(!warns("spread_ms"));
 }
 
 #[test]

@@ -61,7 +61,7 @@ impl LessonState {
         let is_extended = session.end() > Time::ZERO + session.duration();
         let is_from_slider = self.experiment.slider.is_latest_control && self.has_moved_slider();
         let before =
-            earlier.filter(|run| self.content.is_playground() || run.code != session.code());
+            earlier.filter(|run| self.content.is_playground() || self.is_replaced_example(run));
         let stored = |run: &Run| {
             let mut run = run.with_all_params(session.system());
             // An unedited protocol is left out, as it is from the run itself.
@@ -77,6 +77,16 @@ impl LessonState {
             is_from_slider,
             before: before.map(stored),
         })
+    }
+
+    /// Whether a lesson's earlier run has a program of the author's that the reader has replaced.
+    /// Any other replaced program may be an exercise's answer, which a link must not pass on unseen.
+    fn is_replaced_example(&self, earlier: &Run) -> bool {
+        let (lesson, session) = (self.lesson(), self.session());
+        let is_solution = |step| lesson.solution(Some(step)) == earlier.code;
+        earlier.code != session.code()
+            && earlier.code == lesson.moment(session.step_index()).code
+            && (earlier.code.is_empty() || !lesson.steps.iter().any(is_solution))
     }
 
     /// Whether this is an embed that shows a comparison, with its title and its sentence.

@@ -111,6 +111,22 @@ fn a_run_with_another_program_survives_a_link_an_embed_and_compare() {
 }
 
 #[test]
+fn a_lessons_link_leaves_out_an_answer_that_its_sender_has_replaced() {
+    for step in ["ring", "written", "grown"] {
+        let mut tab = Tab::paused(&format!("#/13-hash?step={step}"));
+        let solution = tab.state.lesson().solution(None).to_owned();
+        for answer in [format!("{solution}# Mine.\n"), solution] {
+            tab.send(Intent::Code(answer.clone())).rest();
+            tab.adjust("keys", "200").rest();
+            tab.send(Intent::Code(HASH.to_owned())).rest();
+            let comparison = tab.state.saved_comparison();
+            let before = comparison.and_then(|comparison| comparison.before);
+            assert!(before.is_none_or(|run| run.code != answer), "{step}");
+        }
+    }
+}
+
+#[test]
 fn an_earlier_run_whose_program_fails_is_left_out() {
     let mut tab = Tab::paused("#/service");
     tab.adjust("policy", "random").rest().reload();

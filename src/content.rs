@@ -11,11 +11,10 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 
 use faultline_curriculum::hash_use::needs_known_hashes;
-use faultline_curriculum::roadmap::Roadmap;
 use faultline_curriculum::{Course, Lesson};
 use faultline_page::link::{LinkContents, expectation};
-use faultline_page::opening::{Extras, first_run};
-use faultline_run::{Run, RunError, SavedRun};
+use faultline_page::opening::first_run;
+use faultline_run::{Run, RunError, SavedComparison, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_systems::{SystemInfo, Values};
@@ -232,12 +231,34 @@ async fn load_protocol(name: &str) -> Result<&'static SystemInfo, LoadFailed> {
     installer().await?(file).await
 }
 
+/// A lesson that is ready to be shown.
+pub struct LessonRun {
+    /// The whole lesson, whereas [`LessonEntry::find`] returns it without prose.
+    pub lesson: LessonRef,
+    /// The run in the address, or else the lesson's own.
+    pub session: Session,
+    /// The address's runs to check on replay: those that were saved with a fingerprint, or before
+    /// fingerprints existed.
+    pub expected: Vec<SavedRun>,
+    /// The comparison that came with the address's run.
+    pub comparison: Option<SavedComparison>,
+}
+
+impl LessonRun {
+    /// A run that did not come from an address.
+    pub fn new(lesson: LessonRef, session: Session) -> Self {
+        Self {
+            lesson,
+            session,
+            expected: Vec::new(),
+            comparison: None,
+        }
+    }
+}
+
 /// Loads a lesson and its system if necessary, and opens the run in the address or else the
-/// lesson's own. Returns the whole lesson (whereas [`LessonEntry::find`] returns it without prose)
-/// with its extra data, the session, and the address's runs that are to be checked on replay. Those
-/// are the runs that were saved with a fingerprint, or before fingerprints existed. `is_converted`
-/// says that the address was made from a file that predates fingerprints, which the address itself
-/// does not show.
+/// lesson's own. `is_converted` says that the address was made from a file that predates
+/// fingerprints, which the address itself does not show.
 ///
 /// # Errors
 /// The run is invalid, or something did not load.
@@ -245,8 +266,8 @@ pub async fn open(
     lesson: LessonEntry,
     address: &Address,
     is_converted: bool,
-) -> Result<(FullLesson, Session, Vec<SavedRun>), OpenError> {
-    let ((lesson, extras), system, reader) = load(lesson, address).await?;
+) -> Result<LessonRun, OpenError> {
+    let (lesson, system, reader) = load(lesson, address).await?;
     let contents = reader
         .map(|reader| (reader.read)(address, &lesson.0))
         .transpose();
@@ -257,25 +278,20 @@ pub async fn open(
         is_older,
         mut expected,
     } = contents.map_err(RunError::Limit)?.unwrap_or_default();
-    let (lesson, mut extras) = match story {
-        Some((story, order)) => (
-            LessonRef::new(story),
-            Extras {
-                order,
-                ..Extras::default()
-            },
-        ),
-        None => (lesson, extras),
-    };
-    extras.comparison = comparison;
+    let lesson = story.map_or(lesson, LessonRef::new);
     let course = Course::of(Lesson::clone(&lesson.0));
     let SavedRun { run, fingerprint } =
-        run.unwrap_or_else(|| first_run(&lesson.0, &extras.goals, &dom::fragment()).into());
+        run.unwrap_or_else(|| first_run(&lesson.0, &dom::fragment()).into());
     warm_up::parameters(system, &run).await;
     let mut session = Session::open_among(&[system], &course, run)?;
     warm_up::settle(&mut session).await;
     expected.extend(expectation(&session, fingerprint, is_older || is_converted));
-    Ok(((lesson, extras), session, expected))
+    Ok(LessonRun {
+        lesson,
+        session,
+        expected,
+        comparison,
+    })
 }
 
 /// The run in a link to a lesson that is open.
@@ -311,7 +327,7 @@ async fn load(lesson: LessonEntry, address: &Address) -> Result<Loaded, OpenErro
         let system = (reader.with_programs)(load_system(name).await?).await?;
         let run = linked.unwrap_or_else(|| (reader.playground)(system));
         let lesson = LessonRef::new((reader.standalone)(&run, system));
-        return Ok(((lesson, Extras::default()), system, Some(reader)));
+        return Ok((lesson, system, Some(reader)));
     }
     // Start all the downloads together, so that none waits for another.
     let reader = async {
@@ -327,41 +343,37 @@ async fn load(lesson: LessonEntry, address: &Address) -> Result<Loaded, OpenErro
         reader,
     )
     .await;
-    let (lesson, extras) = lesson?;
+    let lesson = lesson?;
     let system = system?;
     if needs_known_hashes(&lesson.0) {
         hashes::load().await?;
     } else if system.name == hashes::SYSTEM {
         hashes::defer().await?;
     }
-    Ok(((lesson, extras), system, reader?))
+    Ok((lesson, system, reader?))
 }
 
 /// A whole lesson, its system, and the link decoders if its address needs them.
-pub(crate) type Loaded = (FullLesson, &'static SystemInfo, Option<link::Reader>);
-
-/// A lesson with its prose, and the extra data from its file.
-pub type FullLesson = (LessonRef, Extras);
+pub(crate) type Loaded = (LessonRef, &'static SystemInfo, Option<link::Reader>);
 
 /// Loads a lesson's prose, unless that has been done.
-pub(crate) async fn load_full_lesson(entry: &Lesson) -> Result<FullLesson, LoadFailed> {
+pub(crate) async fn load_full_lesson(entry: &Lesson) -> Result<LessonRef, LoadFailed> {
     thread_local! {
         /// A cache of the lessons that have been downloaded.
-        static CACHE: RefCell<Vec<FullLesson>> = const { RefCell::new(Vec::new()) };
+        static CACHE: RefCell<Vec<LessonRef>> = const { RefCell::new(Vec::new()) };
     }
-    let is_match = |(lesson, _): &&FullLesson| lesson.0.slug == entry.slug;
+    let is_match = |lesson: &&LessonRef| lesson.0.slug == entry.slug;
     let cached = || CACHE.with_borrow(|cache| cache.iter().find(is_match).cloned());
     if let Some(lesson) = cached() {
         return Ok(lesson);
     }
-    let (lesson, extras) = fetch(&format!("{}.bin", entry.slug)).await?;
-    let lesson = (LessonRef::new(lesson), extras);
+    let lesson = LessonRef::new(fetch(&format!("{}.bin", entry.slug)).await?);
     CACHE.with_borrow_mut(|cache| cache.push(lesson.clone()));
     Ok(lesson)
 }
 
-/// The lessons without their prose, the name and title of every system, and the roadmap.
-type Index = (Course, Vec<(String, String)>, Roadmap);
+/// The lessons without their prose, and the name and title of every system.
+type Index = (Course, Vec<(String, String)>);
 
 static INDEX: OnceLock<Index> = OnceLock::new();
 
@@ -379,12 +391,7 @@ pub fn course() -> &'static Course {
 
 /// The name and title of every system.
 pub fn systems() -> &'static [(String, String)] {
-    INDEX.get().map_or(&[], |(_, systems, _)| systems)
-}
-
-/// The course's paths, and the lessons' main parts.
-pub fn roadmap() -> &'static Roadmap {
-    &INDEX.get().expect("the page begins with the course").2
+    INDEX.get().map_or(&[], |(_, systems)| systems)
 }
 
 /// A whole lesson, story or playground, shared by the parts of its page.

@@ -11,7 +11,7 @@ use faultline_storage::progress::Progress;
 use faultline_storage::{Store as _, bookmarks};
 
 use super::storage::{self, Local};
-use crate::content::{course, roadmap};
+use crate::content::course;
 
 const PATH_KEY: &str = "faultline.path";
 /// Storage key prefix, followed by a lesson's slug, for where the learner left an edited copy of
@@ -42,7 +42,6 @@ pub(crate) fn of<'a>(progress: &'a Progress, chosen_path: &ChosenPath) -> Journe
     let choice = chosen_path.0.borrow().clone();
     Journey {
         course: course(),
-        roadmap: roadmap(),
         progress,
         bookmarks: Local.get(bookmarks::KEY).unwrap_or_default(),
         choice: choice.or_else(|| Local.get(PATH_KEY)).unwrap_or_default(),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_curriculum::Lesson;
-use faultline_curriculum::roadmap::Path;
+use faultline_curriculum::path::Path;
 use yew::Callback;
 
 use super::el::{El, el};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::roadmap::{Path, WHOLE_COURSE};
+use faultline_curriculum::path::{Path, WHOLE_COURSE};
 use faultline_sharing::Address;
 
 use super::catalogue::Props;
@@ -12,16 +12,16 @@ use crate::app::el::{El, el};
 use crate::app::journey::{ChosenPath, Journey, resume};
 use crate::app::outline;
 use crate::app::{dom, next_path};
-use crate::content::{LessonEntry, roadmap};
+use crate::content::{LessonEntry, course};
 use crate::lesson_page::studio;
 
 /// A card for each path and one for the whole course; nothing if there is no choice.
 pub fn cards(props: &Props, journey: &Journey) -> Option<El> {
-    let paths = &journey.roadmap.paths;
+    let paths = &journey.course.paths;
     let current = journey.path();
     let cards = paths.iter().map(Some).chain([None]);
     let cards = cards.map(|path| card(props, journey, path).state("aria-pressed", path == current));
-    (!paths.is_empty() || !journey.roadmap.plans.is_empty()).then(|| {
+    (!paths.is_empty() || !journey.course.plans.is_empty()).then(|| {
         el("div")
             .class("paths")
             .id("paths")
@@ -33,7 +33,7 @@ pub fn cards(props: &Props, journey: &Journey) -> Option<El> {
 
 /// Puts the learner on the path that the address names, if the course has it, and says whether it does.
 pub fn follow_link(chosen_path: &ChosenPath) -> bool {
-    let path = Address::path_in(&dom::fragment()).and_then(|id| roadmap().path(id));
+    let path = Address::path_in(&dom::fragment()).and_then(|id| course().path(id));
     if let Some(path) = path {
         chosen_path.choose(&path.id);
         // Remove the path from the address, or a reload would select it again after the learner has

@@ -1,6 +1,6 @@
 //! A lesson's tile in the catalogue: its picture, title, duration, prerequisites and progress.
 
-use faultline_curriculum::roadmap::Path;
+use faultline_curriculum::path::Path;
 use faultline_sharing::Address;
 use faultline_storage::review::Review;
 
@@ -25,7 +25,7 @@ pub fn tile(
     let LessonEntry(data) = lesson;
     let journey = journey::of(&site.progress, &site.chosen_path);
     let (done, steps) = journey.steps_done(data);
-    let minutes = journey.roadmap.main_minutes(data);
+    let minutes = data.main_minutes();
     let time = match done {
         0 => format!("{minutes} min"),
         _ if done == steps => format!("{minutes} min, done"),

@@ -21,7 +21,7 @@ pub fn introduction(journey: &Journey, first: Option<LessonEntry>) -> [El; 2] {
          needs no prior knowledge.",
     );
     let begin = first.map(|LessonEntry(lesson)| {
-        let minutes = pluralise(journey.roadmap.main_minutes(lesson), "minute");
+        let minutes = pluralise(lesson.main_minutes(), "minute");
         let link = lesson_link(journey, lesson).text("Start the first lesson");
         [link, el("span").class("muted").text(minutes)]
     });

@@ -114,7 +114,7 @@ fn update_in_place(request: &PreviewRequest) -> Option<()> {
     let current = copy::current()?;
     let edits = Edits::in_address(&address).ok()??;
     let code = address.edits()?;
-    let new = LessonCopy::new(&source.original, &source.extras, &edits, code);
+    let new = LessonCopy::new(&source.original, &edits, code);
     let is_step = new.lesson.steps.iter().any(|step| step.id == request.step);
     let can_show = remote::read(|state| {
         let shown_code = state.lesson().story.as_deref().or(state.content().copy());
@@ -123,7 +123,7 @@ fn update_in_place(request: &PreviewRequest) -> Option<()> {
     if can_show != Some(true) || !new.differs_only_in_words(&open) {
         return None;
     }
-    let (LessonRef(lesson), extras) = linked::install(&new, code);
+    let LessonRef(lesson) = linked::install(&new, code);
     dom::replace_fragment(&request.address);
     PREVIEW.with_borrow_mut(|preview| {
         preview.open = Some((source, new));
@@ -131,7 +131,7 @@ fn update_in_place(request: &PreviewRequest) -> Option<()> {
     });
     let request = request.clone();
     remote::act(Box::new(move |state| {
-        let effects = state.preview(lesson, extras, &request);
+        let effects = state.preview(lesson, &request);
         let step = state.session().step_id().to_owned();
         PREVIEW.with_borrow_mut(|preview| preview.shown = Some((request, step)));
         effects

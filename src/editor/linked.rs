@@ -13,7 +13,7 @@ use super::source::Source;
 use crate::app::storage::{Local, PerTab};
 use crate::app::{dom, outline};
 use crate::content::copy::{self, OpenCopy};
-use crate::content::{FullLesson, LessonRef, Loaded, OpenError, link};
+use crate::content::{LessonRef, Loaded, OpenError, link};
 
 /// Storage key for the file of the copy that this tab was last asked to present.
 const PRESENTED: &str = "faultline.presented-copy";
@@ -30,12 +30,7 @@ pub async fn open(address: Address) -> Result<Loaded, OpenError> {
     let source = source.ok_or_else(|| refused(CopyLinkError::NoOriginal(edits.lesson.clone())))?;
     outline::load().await?;
     let code = address.edits().unwrap_or_default();
-    let copy = LessonCopy::new(
-        &source.original,
-        &source.extras,
-        &with_own_notes(edits),
-        code,
-    );
+    let copy = LessonCopy::new(&source.original, &with_own_notes(edits), code);
     let lesson = install(&copy, code);
     let system = source.system;
     frame::note(Rc::new(source), copy);
@@ -59,7 +54,7 @@ fn prepare_qr_code() -> Option<()> {
 }
 
 /// Has the page use a copy's goals, questions, tests and incident.
-pub(super) fn install(copy: &LessonCopy, code: &str) -> FullLesson {
+pub(super) fn install(copy: &LessonCopy, code: &str) -> LessonRef {
     let slug = &copy.lesson.slug;
     let mut outline = outline::of_course().clone();
     if let Some(entry) = outline
@@ -71,7 +66,10 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> FullLesson {
     }
     let mut files = vec![
         ("goals.bin", postcard::to_vec(&copy.goals).ok()),
-        ("questions.bin", postcard::to_vec(&copy.questions).ok()),
+        (
+            "questions.bin",
+            postcard::to_vec(&copy.lesson.questions).ok(),
+        ),
         ("tests.json", serde_json::to_vec(&*copy.lesson.suites).ok()),
     ];
     if let Some(incident) = &copy.incident {
@@ -82,9 +80,9 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> FullLesson {
         code: code.to_owned(),
         files: files.into_iter().filter_map(named).collect(),
         outline: Arc::new(outline),
-        main_part: copy.extras.main_part,
+        main_part: copy.lesson.main_part,
     });
-    (LessonRef::new(copy.lesson.clone()), copy.extras.clone())
+    LessonRef::new(copy.lesson.clone())
 }
 
 /// Saves a copy in this tab's storage, so that its speaker notes survive even if another tab edits

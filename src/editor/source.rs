@@ -2,9 +2,7 @@
 
 use faultline_curriculum::Lesson;
 use faultline_curriculum::suite::Suite;
-use faultline_edits::Original;
-use faultline_page::copy::material;
-use faultline_page::opening::Extras;
+use faultline_edits::{Material, Original};
 use faultline_run::Run;
 use faultline_systems::SystemInfo;
 
@@ -16,7 +14,6 @@ use crate::content::{
 /// A lesson as its author wrote it.
 pub struct Source {
     pub original: Original,
-    pub extras: Extras,
     pub system: &'static SystemInfo,
     /// Whether it is one of the course's lessons, rather than a bare system.
     pub is_lesson: bool,
@@ -42,11 +39,12 @@ impl Source {
             ..(reader.playground)(system)
         };
         let lesson = (reader.standalone)(&run, system);
-        let extras = Extras::default();
-        let material = material(lesson, &extras, Vec::new(), Vec::new(), None);
+        let material = Material {
+            lesson,
+            ..Material::default()
+        };
         Ok(Some(Self {
             original: Original::new(material, system, slugs()),
-            extras,
             system,
             is_lesson: false,
             published: None,
@@ -54,27 +52,23 @@ impl Source {
     }
 
     async fn of_lesson(entry: &Lesson) -> Result<Self, LoadFailed> {
-        let (LessonRef(lesson), extras) = load_full_lesson(entry).await?;
+        let LessonRef(lesson) = load_full_lesson(entry).await?;
         let system = load_system(&lesson.opening.system).await?;
         let mut stem = entry.slug.clone();
         let mut published = None;
-        let (mut lesson, extras): (Lesson, Extras) = if extras.annotations.is_some() {
+        let mut lesson: Lesson = if lesson.annotations.is_some() {
             published = Some(fetch_published(&format!("{stem}.edits.bin")).await?);
             stem += ".original";
             fetch_published(&format!("{stem}.bin")).await?
         } else {
-            (Lesson::clone(&lesson), extras)
+            Lesson::clone(&lesson)
         };
         let mut goals = Vec::new();
-        let mut questions = Vec::new();
-        if !extras.goals.is_empty() {
+        if !lesson.goal_ids.is_empty() {
             goals = fetch_published(&format!("{stem}.goals.bin")).await?;
         }
-        if !extras.questions.is_empty() {
-            questions = fetch_published(&format!("{stem}.questions.bin")).await?;
-        }
         let mut incident = None;
-        if extras.diagnosis.is_some() {
+        if lesson.diagnosis.is_some() {
             incident = Some(fetch_published(&format!("{stem}.incident.bin")).await?);
         }
         if lesson.steps.iter().any(|step| step.by_code) {
@@ -83,10 +77,13 @@ impl Source {
                 serde_json::from_slice(&json).map_err(|_| LoadFailed::announced())?;
             lesson.suites = suites.into();
         }
-        let material = material(lesson, &extras, goals, questions, incident);
+        let material = Material {
+            lesson,
+            goals,
+            incident,
+        };
         Ok(Self {
             original: Original::new(material, system, slugs()),
-            extras,
             system,
             is_lesson: true,
             published,

@@ -60,7 +60,7 @@ pub async fn import(files: Vec<File>) -> ImportResult {
 
 fn write(story: &Story, wording: &Wording, base: &Lesson) -> Outcome<Vec<u8>> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
-    for (path, text) in story.to_worded_folder(base, wording)? {
+    for (path, text) in story.to_folder(base, wording)? {
         zip.start_file(format!("lessons/{path}"), SimpleFileOptions::default())?;
         zip.write_all(text.as_bytes())?;
     }

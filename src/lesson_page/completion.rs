@@ -2,7 +2,7 @@
 
 use faultline_curriculum::Lesson;
 use faultline_curriculum::outline::GoalOutline;
-use faultline_curriculum::roadmap::Path;
+use faultline_curriculum::path::Path;
 use faultline_page::completion::{Completion, Place};
 use faultline_practice::address::Route;
 use faultline_sharing::Address;

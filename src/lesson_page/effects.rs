@@ -156,7 +156,7 @@ impl LessonPage {
                 }),
             },
             Effect::LoadGoals => {
-                let has_goals = !lesson.state.borrow().content().extras().goals.is_empty();
+                let has_goals = !lesson.state.borrow().content().goal_ids().is_empty();
                 let goals = goal::load_goals(has_goals.then_some(slug));
                 spawn_local(async move { page.send_message(Msg::Activity(goals.await.ok())) });
             }

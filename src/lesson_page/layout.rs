@@ -78,9 +78,9 @@ impl PageView<'_> {
         // Whether the screen's corner is free for the live room's join code. A panel, an incident's
         // console, an editor or a design would need that space.
         let has_corner = is_plain
-            && !(is_covered || state.content().extras().diagnosis.is_some() || state.has_editor())
+            && !(is_covered || state.content().diagnosis().is_some() || state.has_editor())
             && state.panels().open().is_none();
-        let is_edited = state.content().extras().annotations.is_some();
+        let is_edited = state.content().annotations().is_some();
         let main = self
             .main()
             .class_if(class, state.is_presenting(), "room")

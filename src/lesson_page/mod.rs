@@ -57,7 +57,6 @@ use faultline_page::opening::Opening;
 use faultline_page::speaker::Signal;
 use faultline_page::{Control, Effect, Environment, LessonState, Message};
 use faultline_reader::walkthrough::Screens;
-use faultline_run::SavedRun;
 use faultline_session::Session;
 use faultline_sharing::Address;
 use gloo_events::EventListener;
@@ -67,7 +66,7 @@ use yew::prelude::*;
 
 use crate::app::part::Lazy as _;
 use crate::app::{Site, dom, error_pages, journey, opening, splash, warm_up};
-use crate::content::{FullLesson, LessonEntry, LessonRef, OpenError, open};
+use crate::content::{LessonEntry, LessonRef, LessonRun, OpenError, open};
 use crate::sweep::StagedChart;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::keys;
@@ -170,9 +169,6 @@ pub enum Unopened {
     Broken(OpenError, &'static error_pages::Pages),
 }
 
-/// A lesson, a session of its run, and the saved runs to check on replay.
-type LessonRun = (FullLesson, Session, Vec<SavedRun>);
-
 /// The result of opening a lesson: its run and, if that opens in the studio, the studio's
 /// constructor.
 type Opened = Result<(LessonRun, Option<studio::Start>), Unopened>;
@@ -203,7 +199,11 @@ pub async fn prepare(address: Address) -> Prepared {
 async fn opened(lesson: LessonEntry, address: Address, is_converted: bool) -> Opened {
     match open(lesson, &address, is_converted).await {
         Ok(opened) => {
-            let ((lesson_ref, _), session, _) = &opened;
+            let LessonRun {
+                lesson: lesson_ref,
+                session,
+                ..
+            } = &opened;
             if session.needs_recording() {
                 // The stage cannot be shown without the code tools, so download them while the page
                 // is prepared.
@@ -373,7 +373,7 @@ impl Component for LessonPage {
             }
             Msg::Opened(opened) => match *opened {
                 Ok((run, start_studio)) => {
-                    let (_, session, _) = &run;
+                    let session = &run.session;
                     let design_file = &ctx.props().site.handover.design_file;
                     let studio =
                         start_studio.map(|start| start(session, ctx.link(), design_file.take()));
@@ -495,13 +495,18 @@ impl LessonPage {
     }
 
     fn open(&mut self, ctx: &Context<Self>, run: LessonRun, guest: Option<LoadedActivity>) {
-        let ((lesson, extras), session, expected) = run;
+        let LessonRun {
+            lesson,
+            session,
+            expected,
+            comparison,
+        } = run;
         let Props { site, address, .. } = ctx.props();
         let (guest, draw) = guest.map(|guest| (guest.activity, guest.draw)).unzip();
         let following = journey::of(&site.progress, &site.chosen_path).following(&lesson.0);
         let opening = Opening {
             lesson: Rc::clone(&lesson.0),
-            extras,
+            comparison,
             is_in_course: lesson.is_in_course(),
             next_lesson: following.map(|next| next.slug.as_str()),
             session,

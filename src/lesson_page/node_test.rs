@@ -13,7 +13,6 @@ use std::rc::Rc;
 
 use faultline_curriculum::{Course, Lesson};
 use faultline_page::Message;
-use faultline_page::opening::Extras;
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sharing::Address;
@@ -26,7 +25,7 @@ use super::view::LoadedActivity;
 use super::{Guest, LessonPage};
 use crate::app::part::Lazy;
 use crate::app::{Site, dom, opening};
-use crate::content::{LessonEntry, LessonRef, LoadFailed};
+use crate::content::{LessonEntry, LessonRef, LessonRun, LoadFailed};
 use crate::lazy::lazy;
 use activity::TestActivity;
 use bridge::Bridge;
@@ -125,7 +124,7 @@ async fn open() -> Result<Guest, String> {
                 activity: Box::new(TestActivity::new(bridge, &session, wake)),
                 draw: screen::draw,
             };
-            let opened = ((lesson, Extras::default()), session, Vec::new());
+            let opened = LessonRun::new(lesson, session);
             page.open(ctx, opened, Some(guest));
             dom::set_title(TITLE);
         }

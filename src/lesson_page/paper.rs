@@ -40,12 +40,8 @@ impl Paper {
             Self::Worksheet => on_ready.emit(Some(pages(worksheet(state)))),
             Self::Key => {
                 let lesson = state.shared_lesson();
-                let extras = state.content().extras();
-                let has_goals = !extras.goals.is_empty();
-                let has_questions = !extras.questions.is_empty();
-                let key = async move {
-                    (tools::load().await.ok()?.key)(lesson, has_goals, has_questions).await
-                };
+                let has_goals = !state.content().goal_ids().is_empty();
+                let key = async move { (tools::load().await.ok()?.key)(lesson, has_goals).await };
                 spawn_local(async move { on_ready.emit(key.await) });
             }
         }
@@ -73,16 +69,15 @@ pub fn listen(state: Rc<RefCell<LessonState>>) -> EventListener {
 
 fn worksheet(state: &LessonState) -> String {
     let lesson = state.lesson();
-    let extras = state.content().extras();
     let opening = opening(lesson, state.session());
     let session = opening.as_ref().unwrap_or(state.session());
     // A printed address has to be typed, so shorten it by removing the lesson's own HTML file name.
     let page = dom::base_address();
     let site = page.strip_suffix(&format!("{}.html", lesson.slug));
     let site = site.unwrap_or(&page);
-    let goals = &extras.goals;
-    let sheet = if extras.annotations.is_some() {
-        let code = extras.copy.as_ref().or(lesson.story.as_ref());
+    let goals = state.content().goal_ids();
+    let sheet = if let Some(annotations) = &lesson.annotations {
+        let code = annotations.copy.as_ref().or(lesson.story.as_ref());
         let link = code.map(|code| {
             Address::lesson(&lesson.slug)
                 .with_edits(Some(code))
@@ -92,24 +87,18 @@ fn worksheet(state: &LessonState) -> String {
     } else {
         handout::worksheet_with_goals(lesson, session, site, goals)
     };
-    sheet + &extras.questions
+    sheet + &handout::printed_questions(lesson)
 }
 
-pub fn key(lesson: Rc<Lesson>, has_goals: bool, has_questions: bool) -> Key {
+pub fn key(lesson: Rc<Lesson>, has_goals: bool) -> Key {
     Box::pin(async move {
         let mut goals = Vec::new();
-        let mut questions = Vec::new();
         if has_goals {
             goals = fetch(&format!("{}.goals.bin", lesson.slug)).await.ok()?;
         }
-        if has_questions {
-            questions = fetch(&format!("{}.questions.bin", lesson.slug))
-                .await
-                .ok()?;
-        }
         Some(pages(
             handout::key_with_goals(&lesson, &goals)
-                + &handout::closing_questions(&questions, true),
+                + &handout::closing_questions(&lesson.questions, true),
         ))
     })
 }

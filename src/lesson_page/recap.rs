@@ -6,9 +6,9 @@ mod takeaways;
 
 use std::rc::Rc;
 
+use faultline_curriculum::MainPart;
 use faultline_curriculum::glossary::Term;
 use faultline_curriculum::outline::GoalOutline;
-use faultline_curriculum::roadmap::MainPart;
 use faultline_curriculum::{Lesson, Link, Step};
 use faultline_page::completion::{Completion, goals_so_far};
 use faultline_page::recap as taught;
@@ -30,7 +30,7 @@ use crate::app::outline::{self, outline};
 use crate::app::prose::blocks;
 use crate::app::quiz::{Quiz, QuizQuestion, Setting};
 use crate::app::{dom, journey, next_path, results};
-use crate::content::{LessonRef, LoadFailed, copy, roadmap};
+use crate::content::{LessonRef, LoadFailed, copy, course};
 use crate::workspace::keys::Press;
 use pages::Pages;
 
@@ -230,7 +230,7 @@ async fn load(
     let mut due = quiz::question_ids(lesson, main_part);
     if asking == Asking::Due {
         let earlier = copy::current()
-            .map_or_else(|| roadmap().main_part(&lesson.slug), |copy| copy.main_part)
+            .map_or_else(|| course().lesson(slug)?.main_part, |copy| copy.main_part)
             .filter(|_| main_part.is_none())
             .map_or(0, |part| part.questions);
         due = quiz::due(due, earlier, &results::of(lesson));

@@ -95,7 +95,7 @@ pub struct Tools {
     /// Renders a dialog's contents.
     pub modal: fn(&ModalProps) -> Html,
     /// A lesson's answer key, with its goals and its closing questions if it has them.
-    pub key: fn(Rc<Lesson>, bool, bool) -> paper::Key,
+    pub key: fn(Rc<Lesson>, bool) -> paper::Key,
     /// Renders the progress dialog's contents, with or without a way to reset progress.
     pub progress: fn(&Site, bool) -> Html,
     /// Saves a backup; false if the browser cannot.

@@ -5,7 +5,7 @@ mod search;
 use std::path::{Path, PathBuf};
 
 use faultline_course::author::migrate::is_old;
-use faultline_course::author::{Files, Selection, arrange_options};
+use faultline_course::author::{Files, Selection};
 use faultline_course::format::text::decode;
 use faultline_course::suite::Suite;
 use faultline_course::{Address, Course, Diagnostic, Lesson, Run, RunError, playground};
@@ -181,7 +181,7 @@ impl LessonsFolder {
         let lesson = lesson.map_or_else(|| lesson_named(&course, name), Ok)?;
         let story = address.story(lesson).map_err(Failure::refused)?;
         let mut lesson = story.unwrap_or_else(|| lesson.clone());
-        arrange_options(sources.files(), &mut lesson);
+        lesson.arrange_options();
         Ok((Course::of(lesson), sources))
     }
 
@@ -205,12 +205,12 @@ impl LessonsFolder {
             _ => lesson_named(&course, &edits.lesson)?.clone(),
         };
         if let Some(original) = unedited.original(&lesson) {
-            lesson = original.apply(edits).material.lesson;
+            lesson = original.apply(edits).annotated_lesson();
         }
         lesson.story = edits.story.as_ref().and_then(|_| edits.to_link().ok());
         let sources = unedited.with_edits(edits);
         if lesson.story.is_none() {
-            arrange_options(sources.files(), &mut lesson);
+            lesson.arrange_options();
         }
         Ok((Course::of(lesson), sources))
     }

@@ -3,8 +3,8 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_compiler::{brief_step_of, edits_of, solution_in_words};
-use faultline_course::author::{Files, goals_of, questions_of, sweeps_of};
+use faultline_compiler::{edits_of, solution_in_words};
+use faultline_course::author::{Files, goals_of, sweeps_of};
 use faultline_course::sweep::Curves;
 use faultline_course::{Lesson, handout, html};
 use faultline_view::display::Size;
@@ -84,8 +84,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         }
     }
     // A brief's closing questions discuss its answer, so only the answer key includes them.
-    if args.key || brief_step_of(sources.files(), lesson).is_none() {
-        body += &handout::closing_questions(&questions_of(sources.files(), lesson), args.key);
+    if args.key || lesson.brief_step().is_none() {
+        body += &handout::closing_questions(&lesson.questions, args.key);
     }
     out.write_all(html::document(&lesson.title, CSS, &body).as_bytes())?;
     Ok(ExitCode::SUCCESS)

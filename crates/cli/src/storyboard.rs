@@ -3,8 +3,9 @@
 use std::io::Write;
 use std::process::ExitCode;
 
+use faultline_compiler::offered_slider;
 use faultline_compiler::{sentences_at_stops, solution_in_words};
-use faultline_course::author::{Files, goals_of, questions_of, sliders_of};
+use faultline_course::author::{Files, goals_of};
 use faultline_course::goal::{Goal, Headless};
 use faultline_course::handout::closing_questions;
 use faultline_course::{Course, Session, Step, html};
@@ -74,7 +75,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     for challenge in goals.iter().filter(|goal| goal.is_challenge()) {
         body += &solved_goal_html(&course, challenge, size)?;
     }
-    body += &closing_questions(&questions_of(sources.files(), lesson), true);
+    body += &closing_questions(&lesson.questions, true);
     let css = format!("{}{CSS}body{{max-width:{}px}}", handout::CSS, args.width);
     out.write_all(html::document(&lesson.title, &css, &body).as_bytes())?;
     Ok(ExitCode::SUCCESS)
@@ -95,10 +96,9 @@ fn play_step(session: &mut Session, step: &Step, solution: &str) -> Result<(), F
 
 fn print_sliders(course: &Course, files: &Files, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let lesson = &course.lessons[0];
-    let sliders = sliders_of(files, lesson);
     let mut session = execute(course, lesson.opening.clone(), program::UNNAMED)?;
-    for step in &lesson.steps {
-        if let Some(slider) = sliders.iter().find(|slider| slider.step == step.id) {
+    for (index, step) in lesson.steps.iter().enumerate() {
+        if let Some(slider) = &offered_slider(files, lesson, index) {
             writeln!(out, "{}, at {}: {}", step.id, session.now(), step.event)?;
             let sentences = sentences_at_stops(course, &session.run(), slider, Some(&Engine));
             for (stop, sentence) in slider.stops.iter().zip(sentences) {

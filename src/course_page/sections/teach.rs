@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::roadmap::Path;
+use faultline_curriculum::path::Path;
 use faultline_curriculum::{Lesson, Track};
 use faultline_sharing::Address;
 use faultline_systems::text::pluralise;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::card::{card, drawing, page, shelf};
 use crate::app::el::{El, el};
 use crate::app::{Site, dom};
-use crate::content::{course, roadmap};
+use crate::content::course;
 use crate::editor;
 
 #[derive(PartialEq, Properties)]
@@ -168,7 +168,7 @@ fn plans() -> Option<El> {
         let size = pluralise(plan.lessons.len(), "lesson");
         card(None, el("h3").child(link), plan.summary.as_str()).child(el("small").text(size))
     };
-    let plans = &roadmap().plans;
+    let plans = &course().plans;
     let about = "A plan lists its lessons in order. Send its link to your students, and their home \
                  page will follow it.";
     let list = el("div").child(el("p").text(about)).child(

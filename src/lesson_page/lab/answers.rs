@@ -7,7 +7,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Event;
 
 use crate::app::{outline, results};
-use crate::content::{FullLesson, LessonEntry, LessonRef, load_full_lesson};
+use crate::content::{LessonEntry, LessonRef, load_full_lesson};
 use crate::lesson_page::remote;
 
 const LOAD_FAILED: &str = "The lesson did not load. Check your connection.";
@@ -87,7 +87,7 @@ fn run(page: &LessonState) -> Answer {
     ]))
 }
 
-async fn course_lesson(slug: &str) -> Result<Option<FullLesson>, &'static str> {
+async fn course_lesson(slug: &str) -> Result<Option<LessonRef>, &'static str> {
     match LessonEntry::find(slug) {
         Some(entry) => load_full_lesson(entry.0)
             .await
@@ -99,13 +99,13 @@ async fn course_lesson(slug: &str) -> Result<Option<FullLesson>, &'static str> {
 
 async fn replay(run: SentRun) -> Answer {
     let lesson = course_lesson(&run.slug().unwrap_or_default()).await?;
-    let address = run.replay(lesson.as_ref().map(|(lesson, _)| &*lesson.0));
+    let address = run.replay(lesson.as_ref().map(|lesson| &*lesson.0));
     Ok(address.map_err(|why| why.to_string())?.to_string().into())
 }
 
 /// A lesson's steps, its ending and its challenges; null if the course has no such lesson.
 async fn lesson_outline(slug: &str) -> Answer {
-    let Some((LessonRef(lesson), extras)) = course_lesson(slug).await? else {
+    let Some(LessonRef(lesson)) = course_lesson(slug).await? else {
         return Ok(JsValue::NULL);
     };
     let outline = outline::load().await.map_err(|_| LOAD_FAILED)?;
@@ -120,9 +120,7 @@ async fn lesson_outline(slug: &str) -> Answer {
             ("isOptional", is_optional.into()),
         ]));
     };
-    let main_steps = extras
-        .main_part
-        .map_or(lesson.steps.len(), |part| part.steps);
+    let main_steps = lesson.main_steps();
     for (number, step) in (1..).zip(&lesson.steps) {
         let (kind, title) = match goals.iter().find(|goal| goal.id == step.id) {
             Some(goal) => ("goal", &goal.title),
@@ -131,7 +129,7 @@ async fn lesson_outline(slug: &str) -> Answer {
         };
         add(&step.id, number, kind, title, number > main_steps);
         if number == main_steps {
-            let title = if extras.questions.is_empty() {
+            let title = if lesson.questions.is_empty() {
                 "Recap"
             } else {
                 "Check yourself"

@@ -4,7 +4,6 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use faultline_page::Control;
-use faultline_page::opening::Extras;
 use faultline_page::practice::choosing::{self, Pool};
 use faultline_page::practice::{self, Host, Next, Practice};
 use faultline_practice::address::{DamagedAddress, PRACTICE, Route};
@@ -20,7 +19,7 @@ use crate::app::el::el;
 use crate::app::header::header;
 use crate::app::storage::{self, Local, PerTab};
 use crate::app::{Site, dom, journey, opening};
-use crate::content::{self, LessonEntry, LessonRef, LoadFailed};
+use crate::content::{self, LessonEntry, LessonRef, LessonRun, LoadFailed};
 use crate::lesson_page::view::LoadedActivity;
 use crate::lesson_page::{Guest, LessonPage};
 use crate::workspace::share::to_clipboard;
@@ -283,7 +282,7 @@ fn guest(
             return;
         };
         let title = lesson.0.title.clone();
-        let opened = ((lesson, Extras::default()), session, Vec::new());
+        let opened = LessonRun::new(lesson, session);
         page.open(ctx, opened, Some(activity));
         dom::set_title(&title);
         // Focus the answer field, except on a touch screen, whose keyboard would cover the picture,

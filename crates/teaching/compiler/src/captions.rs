@@ -1,18 +1,14 @@
-//! Reads the captions in `lesson.toml`, and checks that each one's event has happened by the time
-//! it appears.
+//! Checks that each caption's event has happened by the time the caption appears.
 
 use std::ops::Range;
 
-use faultline_curriculum::caption::{Caption, StepCaptions};
-use faultline_curriculum::{Lesson, Readings};
-use faultline_parser::manifest::{CaptionEntry, CheckEntry, Manifest, StepEntry, Text, text};
-use faultline_parser::{Files, folder};
+use faultline_curriculum::Readings;
+use faultline_parser::folder;
+use faultline_parser::manifest::{CaptionEntry, CheckEntry, StepEntry, Text, text};
 use faultline_session::Session;
 use faultline_session::events::events_between;
 use faultline_sim::{Span, Time};
 use faultline_systems::text::readable;
-
-use crate::is_withheld;
 
 /// The most captions in a step: one that describes the starting situation, and three for events.
 const MAX_CAPTIONS: usize = 4;
@@ -23,34 +19,6 @@ const LISTED_EVENTS: usize = 6;
 
 /// A byte range of `lesson.toml`, and an error message.
 type Problem = (Range<usize>, String);
-
-/// The captions of a lesson that was compiled from these files.
-pub fn captions_of(files: &Files, lesson: &Lesson) -> Vec<StepCaptions> {
-    let manifest = files.get(&format!("{}/lesson.toml", lesson.slug));
-    // A story shares the slug of its base lesson but has its own steps, so the lesson's file does
-    // not apply.
-    let manifest = manifest.filter(|_| lesson.story.is_none());
-    let Some(manifest) = manifest.and_then(|text| toml::from_str::<Manifest>(text).ok()) else {
-        return Vec::new();
-    };
-    let caption = |entry: &CaptionEntry| {
-        let at = entry.at.as_ref();
-        Some(Caption {
-            at: at.map_or(Ok(Time::ZERO), |at| at.get_ref().parse()).ok()?,
-            words: entry.says.get_ref().clone(),
-        })
-    };
-    let is_published = |step: &StepEntry| !is_withheld(files, &lesson.slug, step.id.get_ref());
-    let pairs = manifest.steps.get_ref().windows(2);
-    pairs
-        .filter(|pair| !pair[0].captions.is_empty() && pair.iter().all(is_published))
-        .map(|pair| StepCaptions {
-            step: pair[0].id.get_ref().clone(),
-            next: pair[1].id.get_ref().clone(),
-            captions: pair[0].captions.iter().filter_map(caption).collect(),
-        })
-        .collect()
-}
 
 /// The mistakes in the captions of a step, whose button the session has just played.
 pub(crate) fn problems(step: &StepEntry, session: &Session) -> Vec<Problem> {

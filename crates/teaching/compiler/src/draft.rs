@@ -14,6 +14,8 @@ pub(crate) struct Draft<'a> {
     /// Programs that must not do what a step asks for.
     pub wrong_programs: Vec<Source<'a>>,
     pub goals: Vec<Goal>,
+    /// Whether any closing question is marked as part of "Go deeper".
+    pub has_deeper_questions: bool,
     /// Whether the lesson is an incident, whose goals show dashboards in place of the stage.
     pub is_incident: bool,
 }

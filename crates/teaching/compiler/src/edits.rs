@@ -1,8 +1,8 @@
 //! The folder `edits`: an instructor's changes to the course's lessons.
 //!
 //! Lint plays the lessons as they were written, and the edits are applied afterwards. Goals and
-//! questions are not stored in the compiled lesson but read from its files on demand, so the
-//! functions that read them apply the edits too.
+//! incidents are read from a lesson's files on demand, so the functions that read them apply the
+//! edits too.
 
 use faultline_curriculum::{Course, Lesson};
 use faultline_edits::{Edited, Edits, FOLDER, FileError, Material, Original, Severity};
@@ -11,7 +11,7 @@ use faultline_parser::{Diagnostic, Files};
 use faultline_session::Session;
 use faultline_systems::text::shortened;
 
-use crate::{Selection, deeper, questions_of, sweeps_of};
+use crate::Selection;
 
 /// The paths and texts of the files of edits.
 fn edit_files(files: &Files) -> impl Iterator<Item = (&String, &String)> {
@@ -87,22 +87,17 @@ impl Selection {
     /// edits to it.
     #[doc(hidden)]
     pub fn original(&self, lesson: &Lesson) -> Option<Original> {
-        let files = &self.files;
         #[cfg(feature = "python")]
-        let goals = crate::goals_of(files, lesson);
+        let goals = crate::goals_of(&self.files, lesson);
         #[cfg(feature = "python")]
-        let incident = crate::incident_of(files, lesson);
+        let incident = crate::incident_of(&self.files, lesson);
         #[cfg(not(feature = "python"))]
         let goals = Vec::new();
         #[cfg(not(feature = "python"))]
         let incident = None;
-        let sweeps = sweeps_of(files, lesson).into_iter();
         let material = Material {
             lesson: lesson.clone(),
             goals,
-            questions: questions_of(files, lesson),
-            sweeps: sweeps.map(|sweep| sweep.step).collect(),
-            main_part: deeper::main_part(files, lesson),
             incident,
         };
         let slugs = self.known().into_iter().map(str::to_owned).collect();
@@ -179,7 +174,7 @@ impl Selection {
         let Applied {
             lessons, errors, ..
         } = self.apply_edits(course);
-        for mut lesson in lessons.into_iter().map(|edited| edited.material.lesson) {
+        for mut lesson in lessons.iter().map(Edited::annotated_lesson) {
             self.unlink_omitted(&mut lesson);
             if let Some(former) = course
                 .lessons

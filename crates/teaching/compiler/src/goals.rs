@@ -13,7 +13,7 @@ pub(crate) use proof::prove;
 use std::ops::Range;
 
 use faultline_curriculum::Lesson;
-use faultline_goals::Goal;
+use faultline_goals::{Goal, Kind};
 use faultline_parser::folder::{GOALS, INCIDENT};
 use faultline_parser::{Diagnostics, Files, Source};
 use faultline_sim::Time;
@@ -41,6 +41,22 @@ pub fn goals_of(files: &Files, lesson: &Lesson) -> Vec<Goal> {
     let mut goals = goals.into_iter().map(|(goal, _)| goal).collect();
     if let Some(edits) = crate::edits_of(files, lesson) {
         edits.reword_goals(lesson, &mut goals);
+    }
+    goals
+}
+
+/// Reads a lesson's goals, and records in it which they are.
+pub(crate) fn add_to(
+    files: &Files,
+    lesson: &mut Lesson,
+    diagnostics: &mut Diagnostics,
+) -> Vec<Goal> {
+    let goals = read(files, lesson, diagnostics).into_iter();
+    let goals: Vec<_> = goals.map(|(goal, _)| goal).collect();
+    lesson.goal_ids = goals.iter().map(|goal| goal.id.clone()).collect();
+    for step in &mut lesson.steps {
+        step.is_brief =
+            (goals.iter()).any(|goal| goal.id == step.id && goal.kind() == Kind::Design);
     }
     goals
 }

@@ -1,10 +1,10 @@
-//! A lesson's lead-in is the part of its run that plays before the first step. This module reads
-//! which sentences are shown during it, and checks that they are true of the picture throughout.
+//! A lesson's lead-in is the part of its run that plays before the first step. This module checks
+//! that the sentences shown during it are true of the picture throughout.
 
 use faultline_curriculum::sentences::{is_question, split};
 use faultline_curriculum::{Inline, Lesson, Step};
-use faultline_parser::manifest::{Manifest, StepEntry};
-use faultline_parser::{Diagnostics, Files};
+use faultline_parser::Diagnostics;
+use faultline_parser::manifest::StepEntry;
 use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::text::readable;
@@ -16,31 +16,6 @@ use crate::scene::Scene;
 
 /// The lead-in is painted at its start, and at the end of each of this many equal intervals.
 const INTERVALS: u64 = 4;
-
-/// How many sentences of the first step's narration are shown during the lead-in, for a lesson that
-/// was compiled from these files. The default is none, because only the author can tell which
-/// sentences describe the starting situation and which describe its result.
-pub fn lead_in_sentences_of(files: &Files, lesson: &Lesson) -> usize {
-    let text = files.get(&format!("{}/lesson.toml", lesson.slug));
-    let manifest = text.and_then(|text| toml::from_str::<Manifest>(text).ok());
-    // The count refers to the author's own sentences, so it does not apply if an edit has changed
-    // them.
-    let is_as_written = |manifest: &Manifest| {
-        crate::edits_of(files, lesson).is_none_or(|edits| {
-            let first = manifest
-                .steps
-                .get_ref()
-                .first()
-                .map(|step| step.id.get_ref());
-            let step = lesson.steps.first().filter(|step| Some(&step.id) == first);
-            step.is_some_and(|step| !edits.rewords_narration(&step.id))
-        })
-    };
-    manifest
-        .filter(is_as_written)
-        .and_then(|manifest| manifest.lead_in_sentences)
-        .map_or(0, toml::Spanned::into_inner)
-}
 
 /// Checks the sentences that an author shows during the lead-in against its pictures. The session
 /// is at the lesson's opening.

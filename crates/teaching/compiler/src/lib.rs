@@ -33,7 +33,6 @@ mod goals;
 mod lead_in;
 mod mentions;
 pub mod migrate;
-mod options;
 #[cfg(feature = "python")]
 mod outline;
 mod painted;
@@ -65,25 +64,20 @@ use draft::Draft;
 use glossary::Glossary;
 use protocol::Checks;
 
-pub use captions::captions_of;
 pub use course_file::{broker_of, title_problem, wants_no_solutions};
-pub use deeper::deeper_step_of;
 pub use edits::{Applied, edits_of};
 #[cfg(feature = "python")]
 pub use goals::{
-    brief::{AnswerKey, Trick, answer_keys_of, brief_step_of, briefs_about, solution_in_words},
+    brief::{AnswerKey, Trick, answer_keys_of, briefs_about, solution_in_words},
     goals_of,
     incident::{incident_of, incidents_about},
 };
-pub use lead_in::lead_in_sentences_of;
-pub use options::arrange_options;
 #[cfg(feature = "python")]
 pub use practice::practice_of;
-pub use questions::questions_of;
 pub use scene::Scene;
 pub use selection::Selection;
 #[cfg(feature = "python")]
-pub use sliders::{sentences_at_stops, sliders_of};
+pub use sliders::{as_shown, offered_slider, sentences_at_stops};
 pub use still::still;
 pub use sweeps::sweeps_of;
 pub use withheld::{is_withheld, withhold};
@@ -202,21 +196,14 @@ fn lint_lessons(
             #[cfg(feature = "python")]
             practice::prove(&selection.files, &draft.lesson, &mut diagnostics);
             #[cfg(feature = "python")]
-            sliders::check(
-                &selection.files,
-                &course,
-                draft,
-                &step_runs,
-                engine,
-                &mut diagnostics,
-            );
+            sliders::check(&course, draft, &step_runs, engine, &mut diagnostics);
             if let Some(runner) = engine.and_then(Engine::runner) {
                 for suite in draft.lesson.suites.iter() {
                     suites::smoke_test(&draft.lesson, suite, runner, &mut diagnostics);
                 }
             }
         }
-        deeper::check(&selection.files, draft, &mut diagnostics);
+        deeper::check(draft, &mut diagnostics);
         if draft.manifest.is_strict() {
             glossary.check_teaches(draft, &mut diagnostics);
             rules::check_feedback(
@@ -301,20 +288,27 @@ fn read<'a>(
         }
         lesson.suites = suites::read(folder, &lesson, diagnostics).into();
         #[cfg(feature = "python")]
-        let goals = goals::read(files, &lesson, diagnostics)
-            .into_iter()
-            .map(|(goal, _)| goal)
-            .collect();
+        let goals = goals::add_to(files, &mut lesson, diagnostics);
         #[cfg(not(feature = "python"))]
         let goals = Vec::new();
         #[cfg(feature = "python")]
-        goals::incident::check(selection, &lesson, diagnostics);
+        {
+            lesson.diagnosis =
+                goals::incident::diagnosis_step(selection, &lesson, &goals, diagnostics);
+        }
         #[cfg(feature = "python")]
         goals::brief::check(selection, &lesson, diagnostics);
         #[cfg(feature = "python")]
         practice::check(files, &lesson, diagnostics);
-        questions::read(files, &lesson, diagnostics);
-        sweeps::check(files, &lesson, diagnostics);
+        let (questions, main_questions) = questions::read(files, folder.slug, diagnostics);
+        let has_deeper_questions = main_questions < questions.len();
+        lesson.questions = questions;
+        if let Some(part) = &mut lesson.main_part {
+            part.questions = main_questions;
+        }
+        sweeps::mark_steps(files, &mut lesson, diagnostics);
+        #[cfg(feature = "python")]
+        sliders::assign(files, &manifest, &goals, &mut lesson);
         glossary.link(&mut lesson);
         selection.unlink_omitted(&mut lesson);
         syllabus::assign_track(&mut lesson, &own_tracks, &former_tracks, selection);
@@ -325,6 +319,7 @@ fn read<'a>(
             md: folder.md,
             wrong_programs: folder.wrong_programs(),
             goals,
+            has_deeper_questions,
             is_incident: files.contains_key(&format!("{}/{}", folder.slug, folder::INCIDENT)),
         });
     }
@@ -337,7 +332,9 @@ fn read<'a>(
         tracks,
         lessons,
         glossary: glossary.terms.clone(),
+        ..Course::default()
     };
+    selection.add_paths(&mut course);
     syllabus::check_numbers(&folders, selection, diagnostics);
     syllabus::check_order(files, &own_tracks, &slugs, diagnostics);
     syllabus::check_prerequisites(&mut course, &drafts, selection, diagnostics);

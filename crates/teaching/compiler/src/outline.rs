@@ -5,7 +5,7 @@ use faultline_curriculum::{Course, Lesson};
 use faultline_edits::outline_of;
 
 use crate::goals::brief::Debriefs;
-use crate::{Selection, goals_of, incidents_about, practice_of, questions_of};
+use crate::{Selection, goals_of, incidents_about, practice_of};
 
 impl Selection {
     /// The outline of the course that was compiled from this selection.
@@ -14,13 +14,13 @@ impl Selection {
         let debriefs = Debriefs::of(&self.files);
         let lesson = |lesson: &Lesson| {
             let goals = goals_of(&self.files, lesson).into_iter();
-            let questions = questions_of(&self.files, lesson).into_iter();
+            let questions = lesson.questions.iter();
             let is_optional = (file.optional.iter()).any(|slug| *slug.get_ref() == lesson.slug);
             let mut outline = LessonOutline::new(
                 lesson,
                 is_optional,
                 goals.map(|goal| outline_of(&goal)).collect(),
-                questions.map(|question| question.id).collect(),
+                questions.map(|question| question.id.clone()).collect(),
                 incidents_about(&self.files, &lesson.slug),
             );
             outline.briefs = debriefs.about(&lesson.slug);

@@ -1,15 +1,15 @@
-//! The `[[paths]]` of `course.toml`, and the roadmap that is made of them.
+//! The `[[paths]]` of `course.toml`.
 
-use faultline_curriculum::roadmap::{Path, Roadmap, WHOLE_COURSE};
-use faultline_curriculum::{Course, Lesson, text_problem};
+use faultline_curriculum::path::{Path, WHOLE_COURSE};
+use faultline_curriculum::{Course, text_problem};
 use faultline_parser::folder::COURSE_FILE;
 use faultline_parser::manifest::Text;
 use faultline_parser::{Diagnostics, Source};
 use faultline_run::is_name;
 use serde::Deserialize;
 
+use crate::Selection;
 use crate::course_file::{CourseFile, check_slugs};
-use crate::{Selection, deeper};
 
 /// The most paths in a course. With more, the list would be as hard to choose from as the lessons
 /// themselves.
@@ -27,9 +27,8 @@ pub(crate) struct PathEntry {
 }
 
 impl Selection {
-    /// The roadmap of the course that was compiled from this selection.
-    #[doc(hidden)]
-    pub fn roadmap(&self, course: &Course) -> Roadmap {
+    /// Gives a course the paths and teaching plans whose lessons it has.
+    pub(crate) fn add_paths(&self, course: &mut Course) {
         // If the instructor has added lessons, use only their own paths. The built-in paths do not
         // list those lessons, and so would hide them.
         let has_own_lessons = self.slugs().iter().any(|slug| !self.is_included(slug));
@@ -51,13 +50,9 @@ impl Selection {
                 .iter()
                 .all(|slug| course.lesson(slug).is_some())
         };
-        let main_part =
-            |lesson: &Lesson| Some((lesson.slug.clone(), deeper::main_part(&self.files, lesson)?));
-        Roadmap {
-            paths: paths.into_iter().map(path).filter(is_complete).collect(),
-            plans: plans.into_iter().map(path).filter(is_complete).collect(),
-            main_parts: course.lessons.iter().filter_map(main_part).collect(),
-        }
+        let paths = paths.into_iter().map(path).filter(is_complete).collect();
+        course.plans = plans.into_iter().map(path).filter(is_complete).collect();
+        course.paths = paths;
     }
 }
 

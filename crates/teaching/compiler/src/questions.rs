@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use faultline_curriculum::option_order::shown_order;
 use faultline_curriculum::question::Question;
-use faultline_curriculum::{Lesson, MAX_OPTIONS, text_problem};
+use faultline_curriculum::{MAX_OPTIONS, text_problem};
 use faultline_input::nearest::did_you_mean;
 use faultline_parser::folder::QUESTIONS;
 use faultline_parser::manifest::Text;
@@ -44,38 +44,15 @@ struct Entry {
     deeper: bool,
 }
 
-/// The closing questions of a lesson that was compiled from these files, with their options in the
-/// order in which they are shown. Those on its "Go deeper" part come last.
-pub fn questions_of(files: &Files, lesson: &Lesson) -> Vec<Question> {
-    edited(files, lesson).0
-}
-
-/// The closing questions with any edits applied, and how many are on the lesson's main part.
-pub(crate) fn edited(files: &Files, lesson: &Lesson) -> (Vec<Question>, usize) {
-    let mut questions = read(files, lesson, &mut Diagnostics::default());
-    let mut main = counts(files, lesson).0;
-    if let Some(edits) = crate::edits_of(files, lesson) {
-        main = edits.reword_questions(&mut questions, main);
-    }
-    (questions, main)
-}
-
-/// How many questions are on the lesson's main part, and how many on its "Go deeper" part.
-pub(crate) fn counts(files: &Files, lesson: &Lesson) -> (usize, usize) {
-    let text = files.get(&format!("{}/{QUESTIONS}", lesson.slug));
-    let File { questions } = text
-        .and_then(|text| toml::from_str(text).ok())
-        .unwrap_or_default();
-    let deeper = questions.iter().filter(|entry| entry.deeper).count();
-    (questions.len() - deeper, deeper)
-}
-
-pub(crate) fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<Question> {
-    let file = files.get_key_value(&format!("{}/{QUESTIONS}", lesson.slug));
-    // A story shares the slug of its base lesson but teaches something else, so the lesson's
-    // questions do not apply.
-    let Some((path, text)) = file.filter(|_| lesson.story.is_none()) else {
-        return Vec::new();
+/// A lesson's closing questions, with their options in the order in which they are shown, and how
+/// many of them are on its main part. Those come first.
+pub(crate) fn read(
+    files: &Files,
+    slug: &str,
+    diagnostics: &mut Diagnostics,
+) -> (Vec<Question>, usize) {
+    let Some((path, text)) = files.get_key_value(&format!("{slug}/{QUESTIONS}")) else {
+        return (Vec::new(), 0);
     };
     let source = Source { path, text };
     let file = toml::from_str(text).map_err(|error| diagnostics.add_toml_error(&source, &error));
@@ -97,7 +74,8 @@ pub(crate) fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics
             diagnostics.add(&source, span, message);
         }
     }
-    questions
+    let main = entries.iter().filter(|entry| !entry.deeper).count();
+    (questions, main)
 }
 
 impl Entry {
@@ -145,6 +123,12 @@ impl Entry {
         let options: Vec<_> = order.iter().map(|index| written[*index].clone()).collect();
         let answer = (options.iter()).position(|option| option == self.answer.get_ref())?;
         let [id, ask, why] = [&self.id, &self.ask, &self.why].map(|text| text.get_ref().clone());
-        Some(Question::new(id, ask, options, answer, why))
+        Some(Question {
+            id,
+            ask,
+            options,
+            answer,
+            why,
+        })
     }
 }

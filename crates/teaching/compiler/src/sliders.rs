@@ -1,25 +1,24 @@
-//! Reads the sliders of a lesson's steps: those declared in `lesson.toml`, and those of its article
-//! whose runs are quick enough to recompute.
+//! The sliders of a lesson's steps: those declared in `lesson.toml`, and those of its article whose
+//! runs are quick enough to recompute.
 
 mod sentences;
 
 use std::ops::Range;
 
-use faultline_curriculum::slider::StepSlider;
-use faultline_curriculum::{Course, Lesson, Step};
+use faultline_curriculum::slider::Slider;
+use faultline_curriculum::suite::Value;
+use faultline_curriculum::{Course, Lesson};
 use faultline_experiments::check_says;
 use faultline_goals::{Goal, Terms};
 use faultline_parser::article_file::{self, Plan};
-use faultline_parser::folder::INCIDENT;
-use faultline_parser::manifest::{Manifest, SliderChoice, SliderEntry, StepEntry, text};
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_parser::manifest::{Manifest, SliderChoice, SliderEntry};
+use faultline_parser::{Diagnostics, Files, Source, folder};
 use faultline_run::format::text::normalize;
 use faultline_run::{Engine, Run};
 use faultline_sim::Time;
 
 use crate::draft::Draft;
 use crate::stops::{Stops, StopsError};
-use crate::{goals_of, is_withheld, sweeps_of};
 pub use sentences::sentences_at_stops;
 
 /// The most events in a whole run, over all its panes, for it to be recomputed while a slider is
@@ -28,44 +27,56 @@ const QUICK_EVENTS_MAX: u64 = 50_000;
 /// The most characters in a slider's label, which must fit beside the slider on a phone.
 const MAX_LABEL: usize = 30;
 
-/// The sliders of a lesson that was compiled from these files, in the order of its steps.
-pub fn sliders_of(files: &Files, lesson: &Lesson) -> Vec<StepSlider> {
-    let manifest = files.get(&format!("{}/lesson.toml", lesson.slug));
-    // A story shares the slug of its base lesson but has its own steps, so the lesson's sliders do
-    // not apply.
-    let manifest = manifest.filter(|_| lesson.story.is_none());
-    let Some(manifest) = manifest.and_then(|text| toml::from_str::<Manifest>(text).ok()) else {
-        return Vec::new();
-    };
+/// Lends the article's sliders to the steps that say nothing of one, and drops any that would spoil
+/// a task.
+pub(crate) fn assign(files: &Files, manifest: &Manifest, goals: &[Goal], lesson: &mut Lesson) {
     let article = files.get(&article_file::path(&lesson.slug));
     let article: Option<Plan> = article.and_then(|text| toml::from_str(text).ok());
     let article = article.unwrap_or_default();
-    let rules = Rules::new(files, lesson, manifest.steps.get_ref());
-    let slider = |(index, step): (usize, &Step)| {
-        // Find the step's entry by id rather than by index, because an instructor's edits may have
-        // added this step or skipped earlier ones.
-        let mut entries = rules.entries.iter();
-        let entry = entries.find(|entry| *entry.id.get_ref() == step.id)?;
-        let run = lesson.moment(index);
-        if is_withheld(files, &lesson.slug, &step.id) || !is_published(files, lesson, &run) {
-            return None;
-        }
-        match &entry.slider {
-            Some(SliderChoice::Off) => None,
-            Some(SliderChoice::Own(declared)) => rules.declared_slider(step, &run, declared).ok(),
-            None => {
-                let figure = article.of(&step.id);
-                let param = figure.slider.as_ref()?.get_ref();
-                if rules.reason_against(step, param).is_some() {
-                    return None;
-                }
-                let stops = Stops::new(&run, param, None, &figure.values).ok();
-                let stops = stops.filter(|stops| is_quick(lesson, index, &run, stops))?;
-                Some(slider_of(step, &stops, figure.label))
-            }
-        }
-    };
-    lesson.steps.iter().enumerate().filter_map(slider).collect()
+    for (index, entry) in manifest.steps.get_ref().iter().enumerate() {
+        let step = &mut lesson.steps[index];
+        let slider = if entry.slider.is_some() {
+            step.slider.take()
+        } else {
+            let figure = article.of(&step.id);
+            figure.slider.map(|param| Slider {
+                param: param.into_inner(),
+                label: figure.label.unwrap_or_default(),
+                stops: figure.values.into_iter().map(|value| value.0).collect(),
+                is_from_article: true,
+                ..Slider::default()
+            })
+        };
+        let is_allowed =
+            |slider: &Slider| reason_against(lesson, goals, index, &slider.param).is_none();
+        lesson.steps[index].slider = slider.filter(is_allowed);
+    }
+}
+
+/// The slider that the page offers at a step of a lesson that was compiled from these files, with
+/// its label and all its stops.
+pub fn offered_slider(files: &Files, lesson: &Lesson, index: usize) -> Option<Slider> {
+    // An instructor's edits may have added a question.
+    let step = lesson
+        .steps
+        .get(index)
+        .filter(|step| step.options.is_empty())?;
+    let slider = step.slider.as_ref()?;
+    let run = Some(lesson.moment(index)).filter(|run| is_published(files, lesson, run))?;
+    let stops = stops_of(slider, &run).ok()?;
+    (!slider.is_from_article || is_quick(lesson, index, &run, &stops))
+        .then(|| completed(slider, &stops))
+}
+
+/// A lesson that was compiled from these files, as the page opens it: with its options in the order
+/// in which they are shown, and with the sliders that are [offered](offered_slider).
+pub fn as_shown(files: &Files, lesson: &Lesson) -> Lesson {
+    let mut shown = lesson.clone();
+    shown.arrange_options();
+    for (index, step) in shown.steps.iter_mut().enumerate() {
+        step.slider = offered_slider(files, lesson, index);
+    }
+    shown
 }
 
 /// Reports each `says` that is malformed.
@@ -87,21 +98,17 @@ pub(crate) fn check_templates(manifest: &Manifest, toml: &Source, diagnostics: &
 /// Reports the mistakes in the sliders of `lesson.toml`. The article reports those in its own.
 /// `step_runs` has the run of each step that could be played.
 pub(crate) fn check(
-    files: &Files,
     course: &Course,
     draft: &Draft,
     step_runs: &[Run],
     engine: Option<&dyn Engine>,
     diagnostics: &mut Diagnostics,
 ) {
-    let lesson = &draft.lesson;
-    let entries = draft.manifest.steps.get_ref();
-    let rules = Rules::new(files, lesson, entries);
-    for (index, (step, entry)) in lesson.steps.iter().zip(entries).enumerate() {
+    for (index, entry) in draft.manifest.steps.get_ref().iter().enumerate() {
         let Some(SliderChoice::Own(declared)) = &entry.slider else {
             continue;
         };
-        match rules.declared_slider(step, &lesson.moment(index), declared) {
+        match declared_slider(draft, index, declared) {
             Err((span, why)) => {
                 let message = format!("{:?} cannot have a slider: {why}", declared.param.get_ref());
                 diagnostics.add(&draft.toml, span, message);
@@ -117,97 +124,75 @@ pub(crate) fn check(
     }
 }
 
-/// A slider for all panes, without a sentence.
-fn slider_of(step: &Step, stops: &Stops, label: Option<String>) -> StepSlider {
-    StepSlider {
-        step: step.id.clone(),
-        param: stops.spec.name.to_owned(),
-        label: label.unwrap_or_else(|| stops.spec.label.to_owned()),
-        stops: stops.values.iter().map(ToString::to_string).collect(),
-        ..StepSlider::default()
+fn stops_of<'a>(slider: &Slider, run: &'a Run) -> Result<Stops<'a>, StopsError> {
+    let values: Vec<_> = slider.stops.iter().cloned().map(Value).collect();
+    let pane = Some(&*slider.pane).filter(|pane| !pane.is_empty());
+    Stops::new(run, &slider.param, pane, &values)
+}
+
+/// A slider with these stops, and with its parameter's label if it has none of its own.
+fn completed(slider: &Slider, stops: &Stops) -> Slider {
+    let mut slider = slider.clone();
+    slider.stops = stops.values.iter().map(ToString::to_string).collect();
+    if slider.label.is_empty() {
+        stops.spec.label.clone_into(&mut slider.label);
+    }
+    slider
+}
+
+/// Why a step cannot have a slider for a parameter, whatever its values.
+fn reason_against(
+    lesson: &Lesson,
+    goals: &[Goal],
+    index: usize,
+    param: &str,
+) -> Option<&'static str> {
+    let goal_at = |index: usize| {
+        let id = &lesson.steps.get(index)?.id;
+        goals.iter().find(|goal| goal.id == *id)
+    };
+    let is_tuned_by_next_goal = goal_at(index + 1).is_some_and(|goal| {
+        matches!(&goal.terms, Terms::Tune(terms)
+            if terms.settings.iter().any(|setting| setting.param == param))
+    });
+    let step = &lesson.steps[index];
+    let is_task = step.by_code || !step.options.is_empty() || goal_at(index).is_some();
+    if lesson.diagnosis.is_some() {
+        Some("an incident has no sliders")
+    } else if is_task || step.shows_sweep {
+        Some("this step already has a question, a goal, an exercise or a sweep")
+    } else if is_tuned_by_next_goal {
+        Some("it would give away the answer to the next step's goal")
+    } else {
+        None
     }
 }
 
-/// Decides which of a lesson's steps may have a slider.
-struct Rules<'a> {
-    /// The steps as their author wrote them, so that an edited lesson keeps its sliders.
-    entries: &'a [StepEntry],
-    goals: Vec<Goal>,
-    /// The ids of the steps that show a sweep.
-    sweeps: Vec<String>,
-    is_incident: bool,
-}
-
-impl<'a> Rules<'a> {
-    fn new(files: &Files, lesson: &Lesson, entries: &'a [StepEntry]) -> Self {
-        let sweeps = sweeps_of(files, lesson).into_iter();
-        Self {
-            entries,
-            goals: goals_of(files, lesson),
-            sweeps: sweeps.map(|sweep| sweep.step).collect(),
-            is_incident: files.contains_key(&format!("{}/{INCIDENT}", lesson.slug)),
-        }
+/// A slider declared in `lesson.toml`, or the byte range and description of its mistake.
+fn declared_slider(
+    draft: &Draft,
+    index: usize,
+    entry: &SliderEntry,
+) -> Result<Slider, (Range<usize>, String)> {
+    let param = &entry.param;
+    if let Some(why) = reason_against(&draft.lesson, &draft.goals, index, param.get_ref()) {
+        return Err((param.span(), why.to_owned()));
     }
-
-    fn goal(&self, id: &str) -> Option<&Goal> {
-        self.goals.iter().find(|goal| goal.id == id)
+    if let Some(label) = &entry.label
+        && !(1..=MAX_LABEL).contains(&label.get_ref().trim().chars().count())
+    {
+        let why = format!("its label needs 1 to {MAX_LABEL} characters");
+        return Err((label.span(), why));
     }
-
-    /// Why a step cannot have a slider for a parameter, whatever its values.
-    fn reason_against(&self, step: &Step, param: &str) -> Option<&'static str> {
-        let ids = self.entries.iter().map(|entry| entry.id.get_ref());
-        let next = ids.skip_while(|id| **id != step.id).nth(1);
-        let is_tuned_by_next_goal = next.and_then(|id| self.goal(id)).is_some_and(|goal| {
-            matches!(&goal.terms, Terms::Tune(terms)
-                if terms.settings.iter().any(|setting| setting.param == param))
-        });
-        let is_task = step.by_code || !step.options.is_empty() || self.goal(&step.id).is_some();
-        if self.is_incident {
-            Some("an incident has no sliders")
-        } else if is_task || self.sweeps.contains(&step.id) {
-            Some("this step already has a question, a goal, an exercise or a sweep")
-        } else if is_tuned_by_next_goal {
-            Some("it would give away the answer to the next step's goal")
-        } else {
-            None
-        }
-    }
-
-    /// A slider declared in `lesson.toml`, or the byte range and description of its mistake.
-    fn declared_slider(
-        &self,
-        step: &Step,
-        run: &Run,
-        entry: &SliderEntry,
-    ) -> Result<StepSlider, (Range<usize>, String)> {
-        let param = &entry.param;
-        let pane = entry.pane.as_ref();
-        if let Some(why) = self.reason_against(step, param.get_ref()) {
-            return Err((param.span(), why.to_owned()));
-        }
-        if let Some(label) = &entry.label
-            && !(1..=MAX_LABEL).contains(&label.get_ref().trim().chars().count())
-        {
-            let why = format!("its label needs 1 to {MAX_LABEL} characters");
-            return Err((label.span(), why));
-        }
-        let values = entry.values.iter().map(|value| value.get_ref().clone());
-        let values: Vec<_> = values.collect();
-        let pane_id = pane.map(|pane| pane.get_ref().as_str());
-        let stops =
-            Stops::new(run, param.get_ref(), pane_id, &values).map_err(|why| match why {
-                StopsError::Pane { .. } => (pane.unwrap_or(param).span(), why.to_string()),
-                StopsError::Value { index, .. } => (entry.values[index].span(), why.to_string()),
-                StopsError::PanesDiffer => (param.span(), format!("{why}, so name a `pane`")),
-                _ => (param.span(), why.to_string()),
-            })?;
-        let label = entry.label.as_ref().map(|label| label.get_ref().clone());
-        Ok(StepSlider {
-            pane: text(&entry.pane),
-            says: text(&entry.says),
-            ..slider_of(step, &stops, label)
-        })
-    }
+    let slider = folder::slider(entry);
+    let run = draft.lesson.moment(index);
+    let stops = stops_of(&slider, &run).map_err(|why| match why {
+        StopsError::Pane { .. } => (entry.pane.as_ref().unwrap_or(param).span(), why.to_string()),
+        StopsError::Value { index, .. } => (entry.values[index].span(), why.to_string()),
+        StopsError::PanesDiffer => (param.span(), format!("{why}, so name a `pane`")),
+        _ => (param.span(), why.to_string()),
+    })?;
+    Ok(completed(&slider, &stops))
 }
 
 /// Whether the source of the run's program, if it has one, is among the lesson's published files. A

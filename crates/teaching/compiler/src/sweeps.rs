@@ -26,17 +26,19 @@ type Problem = (Range<usize>, String);
 
 /// The sweeps of a lesson that was compiled from these files.
 pub fn sweeps_of(files: &Files, lesson: &Lesson) -> Vec<StepSweep> {
-    let sweep = |(entry, plan): (Entry, Plan)| StepSweep::new(entry.step.into_inner(), plan);
-    read(files, lesson, &mut Diagnostics::default())
-        .into_iter()
-        .map(sweep)
+    let sweeps = read(files, lesson, &mut Diagnostics::default()).into_iter();
+    sweeps
+        .map(|(entry, plan)| StepSweep::new(entry.step.into_inner(), plan))
         .filter(|sweep| !crate::is_withheld(files, &lesson.slug, &sweep.step))
         .collect()
 }
 
-/// Reports what is wrong with a lesson's sweeps, as far as that shows without running them.
-pub(crate) fn check(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) {
-    read(files, lesson, diagnostics);
+/// Marks the steps that show a sweep, and reports the mistakes that show without running any.
+pub(crate) fn mark_steps(files: &Files, lesson: &mut Lesson, diagnostics: &mut Diagnostics) {
+    let sweeps = read(files, lesson, diagnostics);
+    for step in &mut lesson.steps {
+        step.shows_sweep = (sweeps.iter()).any(|(entry, _)| *entry.step.get_ref() == step.id);
+    }
 }
 
 fn source<'a>(files: &'a Files, lesson: &Lesson) -> Option<(Source<'a>, &'static SystemInfo)> {
@@ -54,13 +56,7 @@ fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<(E
     let file = toml::from_str::<File>(source.text)
         .map_err(|error| diagnostics.add_toml_error(&source, &error));
     let mut sweeps = Vec::new();
-    let mut taken = Vec::new();
-    #[cfg(feature = "python")]
-    taken.extend(
-        crate::goals_of(files, lesson)
-            .into_iter()
-            .map(|goal| goal.id),
-    );
+    let mut taken = lesson.goal_ids.clone();
     for entry in file.unwrap_or_default().sweeps {
         let plan = step_of(&entry.step, lesson, &taken)
             .and_then(|step| plan(&entry, lesson, step, system));

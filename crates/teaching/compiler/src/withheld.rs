@@ -3,6 +3,7 @@
 //! Goals, sweeps and articles are all read from a lesson's files, so the list of withheld ids is
 //! stored as one more file.
 
+use faultline_curriculum::Lesson;
 use faultline_parser::Files;
 
 use crate::Selection;
@@ -11,9 +12,25 @@ fn path(slug: &str) -> String {
     format!("{slug}/.withheld")
 }
 
-/// Leaves out the goal, the sweep and the article's text that belong to each of a lesson's ids.
-pub fn withhold(selection: &mut Selection, slug: &str, ids: &[String]) {
-    selection.files.insert(path(slug), ids.join("\n"));
+/// Leaves out the goal, the sweep, the slider, the captions and the article's text that belong to
+/// each of a lesson's ids.
+pub fn withhold(selection: &mut Selection, lesson: &mut Lesson, ids: &[String]) {
+    selection.files.insert(path(&lesson.slug), ids.join("\n"));
+    lesson.goal_ids.retain(|id| !ids.contains(id));
+    let mut leads_to_withheld = false;
+    for step in lesson.steps.iter_mut().rev() {
+        let is_withheld = ids.contains(&step.id);
+        if is_withheld {
+            step.slider = None;
+            step.shows_sweep = false;
+            step.is_brief = false;
+        }
+        // A step's captions describe the way to the next step.
+        if is_withheld || leads_to_withheld {
+            step.captions.clear();
+        }
+        leads_to_withheld = is_withheld;
+    }
 }
 
 /// Whether a step or a challenge has been [withheld](withhold).

@@ -67,19 +67,14 @@ pub mod address {
 /// Lesson folders: reading them, saying what is wrong with them, playing them through.
 #[cfg(feature = "stories")]
 pub mod author {
-    #[doc(hidden)]
-    pub use faultline_compiler::captions_of;
-    #[doc(hidden)]
-    pub use faultline_compiler::lead_in_sentences_of;
     pub use faultline_compiler::{
-        Selection, arrange_options, compile, lint, lint_watching, migrate, questions_of, screens,
-        still, sweeps_of, title_problem,
+        Selection, compile, lint, lint_watching, migrate, screens, still, sweeps_of, title_problem,
     };
     #[cfg(feature = "author")]
-    pub use faultline_compiler::{goals_of, incident_of, incidents_about};
-    #[cfg(feature = "author")]
     #[doc(hidden)]
-    pub use faultline_compiler::{practice_of, sentences_at_stops, sliders_of};
+    pub use faultline_compiler::{as_shown, offered_slider, practice_of, sentences_at_stops};
+    #[cfg(feature = "author")]
+    pub use faultline_compiler::{goals_of, incident_of, incidents_about};
     pub use faultline_parser::{Diagnostic, Files, MAX_FILE_BYTES, MAX_STEPS_PER_LESSON};
     pub use faultline_sharing::MAX_ARCHIVE_BYTES;
 }

@@ -16,13 +16,13 @@ pub struct OpeningText {
 }
 
 impl OpeningText {
-    /// Splits the narration after `set_up_sentences`; none if no text or options need holding back.
-    pub fn of(lesson: &Lesson, set_up_sentences: usize) -> Option<Self> {
+    /// Splits the narration after `lead_in_sentences`; none if nothing needs holding back.
+    pub fn of(lesson: &Lesson) -> Option<Self> {
         // An exercise's narration sets a task rather than describing the run, so none of it needs
         // holding back.
         let step = lesson.steps.first().filter(|step| !step.by_code)?;
         let all = sentences::split(&step.say);
-        let (set_up, result) = all.split_at(set_up_sentences.min(all.len()));
+        let (set_up, result) = all.split_at(lesson.lead_in_sentences.min(all.len()));
         (!result.is_empty() || !step.options.is_empty()).then(|| Self {
             set_up: set_up.concat(),
             result: result.concat(),

@@ -9,10 +9,15 @@ use faultline_sim::Span;
 use faultline_systems::SystemInfo;
 use serde::{Deserialize, Serialize};
 
+use crate::annotations::Annotations;
+use crate::caption::Caption;
 use crate::check::Check;
 use crate::glossary::Term;
+use crate::path::Path;
 use crate::prose::{Block, Inline};
 use crate::puzzle::Puzzle;
+use crate::question::Question;
+use crate::slider::Slider;
 use crate::staging::Staging;
 use crate::suite::Suite;
 
@@ -36,6 +41,10 @@ pub struct Course {
     /// The terms of the field, in alphabetical order.
     #[serde(default)]
     pub glossary: Vec<Term>,
+    /// Selections of lessons. A new learner starts on the first.
+    pub paths: Vec<Path>,
+    /// Teaching plans. They are like `paths`, but a learner is on one only by choosing it.
+    pub plans: Vec<Path>,
 }
 
 /// A track of the course, from `lessons/course.toml`.
@@ -107,6 +116,8 @@ pub struct Lesson {
     /// text of a `Time`. If empty, the lead-in plays right up to that time.
     #[serde(default)]
     pub lead_in_until: String,
+    /// How many sentences of the first step's narration are true throughout the lead-in.
+    pub lead_in_sentences: usize,
     /// Programs to begin with; none for a lesson without code.
     pub code: Option<Code>,
     /// The introduction before the first step, for readers of the whole lesson as text.
@@ -127,12 +138,31 @@ pub struct Lesson {
     /// system's `protocol.py`.
     #[serde(default)]
     pub has_protocol: bool,
+    /// The closing questions. Those on the "Go deeper" part come last.
+    pub questions: Vec<Question>,
+    /// The part before "Go deeper", if the lesson is divided.
+    pub main_part: Option<MainPart>,
+    /// The ids of its steps' goals, then of its challenges. The page fetches the goals separately.
+    pub goal_ids: Vec<String>,
+    /// If it is an incident, the id of the step in which the cause is named.
+    pub diagnosis: Option<String>,
+    /// Set if it has been edited, whether by its course or by a link.
+    pub annotations: Option<Annotations>,
     /// The encoded story from which the lesson was built; none for a lesson of the course.
     #[serde(skip)]
     pub story: Option<String>,
     /// The suites in `tests.toml`; see [`Lesson::suite`]. The page fetches them separately.
     #[serde(skip)]
     pub suites: Arc<[Suite]>,
+}
+
+/// How much of a lesson comes before its "Go deeper" part.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
+pub struct MainPart {
+    /// The number of steps: at least one, but not all.
+    pub steps: usize,
+    /// The number of closing questions.
+    pub questions: usize,
 }
 
 /// The programs of a lesson with code.
@@ -172,6 +202,12 @@ pub struct Step {
     pub options: Vec<String>,
     /// Index of the right answer.
     pub answer: usize,
+    /// Whether to shuffle the options, if the author has said.
+    #[serde(skip)]
+    pub shuffle: Option<bool>,
+    /// Once the options are [arranged](Lesson::arrange_options), the index at which the author
+    /// wrote each.
+    pub written_order: Vec<usize>,
     /// Why that answer is right, shown with the next step.
     #[serde(default)]
     pub feedback: Vec<Inline>,
@@ -188,6 +224,14 @@ pub struct Step {
     /// The step's stage directions.
     #[serde(default)]
     pub staging: Staging,
+    /// The sentences that accompany the button's playback, in time order.
+    pub captions: Vec<Caption>,
+    /// The setting that the reader can try.
+    pub slider: Option<Slider>,
+    /// Whether a sweep's chart replaces the stage. The page fetches the sweep separately.
+    pub shows_sweep: bool,
+    /// Whether its goal is a design brief.
+    pub is_brief: bool,
 }
 
 impl Course {
@@ -229,6 +273,12 @@ impl Course {
     /// The lesson of this slug.
     pub fn lesson(&self, slug: &str) -> Option<&Lesson> {
         self.lessons.iter().find(|lesson| lesson.slug == slug)
+    }
+
+    /// The path or teaching plan with this id.
+    pub fn path(&self, id: &str) -> Option<&Path> {
+        let mut all = self.paths.iter().chain(&self.plans);
+        all.find(|path| path.id == id)
     }
 
     /// The run that a name refers to: a lesson's reference run, or a system with its defaults.
@@ -319,9 +369,29 @@ impl Lesson {
             remember: Vec::new(),
             reading: Vec::new(),
             notes: Vec::new(),
+            lead_in_sentences: 0,
+            questions: Vec::new(),
+            goal_ids: Vec::new(),
+            diagnosis: None,
+            annotations: None,
             code: None,
             ..self.clone()
         }
+    }
+
+    /// How many steps it takes to finish the lesson.
+    pub fn main_steps(&self) -> usize {
+        self.main_part.map_or(self.steps.len(), |part| part.steps)
+    }
+
+    /// The minutes that the main steps take, in proportion to their share of all steps.
+    pub fn main_minutes(&self) -> usize {
+        (self.minutes as usize * self.main_steps()).div_ceil(self.steps.len().max(1))
+    }
+
+    /// The index of the first step with a brief. Any later step may give its answer away.
+    pub fn brief_step(&self) -> Option<usize> {
+        self.steps.iter().position(|step| step.is_brief)
     }
 
     /// The solution to show at a step: the step's own, or else the lesson's. Empty if it has none.

@@ -7,6 +7,7 @@
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
+mod annotations;
 pub mod caption;
 mod check;
 pub mod direction;
@@ -20,10 +21,10 @@ pub mod lead_in;
 mod lesson;
 pub mod option_order;
 pub mod outline;
+pub mod path;
 mod prose;
 pub mod puzzle;
 pub mod question;
-pub mod roadmap;
 pub mod sentences;
 pub mod slider;
 pub mod specimen;
@@ -33,8 +34,10 @@ pub mod theory;
 pub mod thumbnail;
 pub mod words;
 
+pub use annotations::Annotations;
 pub use check::{Check, Comparison, Found, Readings};
 pub use lesson::{
-    Code, Course, Example, Lesson, MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE, Step, Track,
+    Code, Course, Example, Lesson, MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE, MainPart,
+    Step, Track,
 };
 pub use prose::{Block, Inline, Link, plain, text_problem};

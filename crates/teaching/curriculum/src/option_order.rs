@@ -6,57 +6,35 @@
 mod natural;
 
 use faultline_sim::Fingerprint;
-use serde::{Deserialize, Serialize};
 
 use crate::lesson::{Lesson, Step};
 
-/// For each step of an [arranged](Self::arrange) lesson, the original index of each option shown.
-/// The default value means that no options have moved.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
-pub struct OptionOrder(Vec<Vec<usize>>);
-
-impl OptionOrder {
-    /// Puts a lesson's options in the order in which they are shown: their natural order if they
-    /// have one, and otherwise shuffled.
-    pub fn arrange(lesson: &mut Lesson) -> Self {
-        Self::arrange_with(lesson, &|_| None)
-    }
-
-    /// As [`Self::arrange`], except where the author has said whether to shuffle a step.
-    #[doc(hidden)]
-    pub fn arrange_with(lesson: &mut Lesson, shuffle: &dyn Fn(&str) -> Option<bool>) -> Self {
-        let arrange = |step: &mut Step| {
-            let order = shown_order(&step.id, &step.options, shuffle(&step.id));
+impl Lesson {
+    /// Puts the steps' options in the order in which they are shown: their natural order if they
+    /// have one, and otherwise shuffled, except where the author has said whether to shuffle.
+    pub fn arrange_options(&mut self) {
+        for step in &mut self.steps {
+            let order = shown_order(&step.id, &step.options, step.shuffle);
             let options = order.iter().map(|index| step.options[*index].clone());
             step.options = options.collect();
-            step.answer = position_in(&order, step.answer);
-            order
-        };
-        Self(lesson.steps.iter_mut().map(arrange).collect())
-    }
-
-    /// For the option that a step shows at position `place`, its index in the order in which the
-    /// author wrote the options.
-    #[doc(hidden)]
-    pub fn written(&self, step: usize, place: usize) -> usize {
-        let index = self.0.get(step).and_then(|order| order.get(place));
-        index.copied().unwrap_or(place)
-    }
-
-    /// The position at which a step shows the option that the author wrote at `index`.
-    #[doc(hidden)]
-    pub fn shown(&self, step: usize, index: usize) -> usize {
-        self.0
-            .get(step)
-            .map_or(index, |order| position_in(order, index))
+            step.written_order = order;
+            step.answer = step.shown_position(step.answer);
+        }
     }
 }
 
-fn position_in(order: &[usize], index: usize) -> usize {
-    order
-        .iter()
-        .position(|written| *written == index)
-        .unwrap_or(index)
+impl Step {
+    /// The index at which the author wrote the option that is shown at `position`.
+    pub fn written_index(&self, position: usize) -> usize {
+        let index = self.written_order.get(position);
+        index.copied().unwrap_or(position)
+    }
+
+    /// The position at which the option that the author wrote at `index` is shown.
+    pub fn shown_position(&self, index: usize) -> usize {
+        let mut order = self.written_order.iter();
+        order.position(|written| *written == index).unwrap_or(index)
+    }
 }
 
 /// The written indices of a question's options, in the order in which they are shown.

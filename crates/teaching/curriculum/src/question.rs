@@ -3,8 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// A question about a situation that the lesson did not show. All its texts are plain.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Question {
     /// A stable name, under which the answer is saved.
     pub id: String,
@@ -16,17 +15,4 @@ pub struct Question {
     pub answer: usize,
     /// Why it is right.
     pub why: String,
-}
-
-impl Question {
-    #[doc(hidden)]
-    pub fn new(id: String, ask: String, options: Vec<String>, answer: usize, why: String) -> Self {
-        Self {
-            id,
-            ask,
-            options,
-            answer,
-            why,
-        }
-    }
 }

@@ -10,8 +10,9 @@ mod route;
 mod steps;
 mod texts;
 
-use faultline_curriculum::roadmap::MainPart;
-use faultline_curriculum::{Block, Inline, Lesson};
+use std::sync::Arc;
+
+use faultline_curriculum::{Block, Inline, Lesson, MainPart};
 use faultline_input::nearest::did_you_mean;
 use faultline_systems::text::shortened;
 
@@ -35,8 +36,8 @@ pub struct Edited {
     pub notes: Vec<StepNote>,
     /// The ids of the original's predictions whose results no longer come next.
     pub unanswered: Vec<String>,
-    /// The id of the original's last step, which in an incident shows the post-mortem.
-    pub original_end: Option<String>,
+    /// The lesson before the edits.
+    pub original: Arc<Lesson>,
     /// The changes that could not be applied or need attention.
     pub problems: Vec<Problem>,
 }
@@ -75,22 +76,22 @@ impl Original {
         let lang = self.reword_lesson(edits, &mut material.lesson, &mut problems);
         let (notes, unanswered, main_steps) =
             steps::apply(self, edits, &mut material, &mut problems);
-        let main_questions = material.main_part.map(|part| part.questions);
+        let main_questions = material.lesson.main_part.map(|part| part.questions);
         let main_questions = questions::apply(
             edits,
-            &mut material.questions,
+            &mut material.lesson.questions,
             main_questions,
             &mut problems,
         );
-        material.main_part = main_steps.map(|steps| MainPart {
+        material.lesson.main_part = main_steps.map(|steps| MainPart {
             steps,
             questions: main_questions,
         });
         let lesson = &material.lesson;
         let is_kept = |id: &str| lesson.steps.iter().any(|step| step.id == id);
-        material.sweeps.retain(|id| is_kept(id));
         (material.goals).retain(|goal| goal.is_challenge() || is_kept(&goal.id));
         labels::reword_goals(edits, lesson, &mut material.goals, &mut problems);
+        material.lesson.goal_ids = material.goals.iter().map(|goal| goal.id.clone()).collect();
         labels::reword_suites(edits, &mut material.lesson, &mut problems);
         let original_lesson = &self.material.lesson;
         if let Some(incident) = &mut material.incident {
@@ -108,7 +109,7 @@ impl Original {
             lang,
             notes,
             unanswered,
-            original_end: original_lesson.steps.last().map(|step| step.id.clone()),
+            original: Arc::new(original_lesson.clone()),
             problems,
         }
     }
@@ -122,6 +123,7 @@ impl Original {
             promise: "A story, told step by step on a running system.".to_owned(),
             requires: Vec::new(),
             steps: Vec::new(),
+            main_part: None,
             opening: source.opening.clone(),
             terms: source.terms.clone(),
             failures: source.failures.clone(),
@@ -167,17 +169,14 @@ impl Original {
                 // Only the editor writes a fingerprint, so an entry without one is probably a
                 // mistake in a hand-written file.
                 (false, false) => {
-                    let Material {
-                        lesson,
-                        goals,
-                        questions,
-                        ..
-                    } = &self.material;
+                    let Material { lesson, goals, .. } = &self.material;
                     let ids: Vec<&str> = match place {
                         Place::Step(_) => lesson.steps.iter().map(|step| &*step.id).collect(),
-                        Place::Question(_) => {
-                            questions.iter().map(|question| &*question.id).collect()
-                        }
+                        Place::Question(_) => lesson
+                            .questions
+                            .iter()
+                            .map(|question| &*question.id)
+                            .collect(),
                         _ => goals.iter().map(|goal| &*goal.id).collect(),
                     };
                     let hint = did_you_mean(&entry.id, ids);

@@ -300,19 +300,13 @@ impl Edits {
         }
     }
 
-    /// Whether the edits give a step options of its own, which are shown in the order given.
-    pub fn orders_options(&self, step: &str) -> bool {
-        let entry = self.entry(&Place::Step(step.to_owned()));
-        entry.is_some_and(|entry| entry.options.is_some())
-    }
-
     /// Whether the edits reword any goal's hints.
     pub fn rewords_hints(&self) -> bool {
         self.entries().any(|(_, entry)| entry.hints.is_some())
     }
 
     /// Whether the edits change the narration of an original step.
-    pub fn rewords_narration(&self, step: &str) -> bool {
+    pub(crate) fn rewords_narration(&self, step: &str) -> bool {
         let entry = self.entry(&Place::Step(step.to_owned()));
         entry.is_some_and(|entry| entry.narration.is_some())
     }

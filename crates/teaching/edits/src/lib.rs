@@ -20,7 +20,6 @@ mod original;
 mod problem;
 mod story;
 
-pub use annotations::Annotations;
 pub use apply::{Edited, StepNote};
 pub use editor::{Capture, Editor, LabelField, Row};
 pub use field::{Field, MAX_ADDED, Place};

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use faultline_curriculum::glossary::LINK_PREFIX;
 use faultline_curriculum::outline::GoalOutline;
 use faultline_curriculum::question::Question;
-use faultline_curriculum::roadmap::MainPart;
 use faultline_curriculum::{Block, Inline, Lesson, Step, plain};
 use faultline_goals::Goal;
 use faultline_incidents::Incident;
@@ -20,16 +19,10 @@ use crate::markdown;
 /// A lesson with all that belongs to it and can be changed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Material {
-    /// Its steps and prose.
+    /// Its steps, prose and closing questions.
     pub lesson: Lesson,
     /// The goals of its steps, then its challenges.
     pub goals: Vec<Goal>,
-    /// Its closing questions.
-    pub questions: Vec<Question>,
-    /// The ids of the steps that show a sweep.
-    pub sweeps: Vec<String>,
-    /// The part before "Go deeper", if the lesson has one.
-    pub main_part: Option<MainPart>,
     /// Its monitoring and post-mortem, if it is an incident.
     pub incident: Option<Incident>,
 }
@@ -178,7 +171,10 @@ impl Material {
     }
 
     fn question(&self, id: &str) -> Option<&Question> {
-        self.questions.iter().find(|question| question.id == id)
+        self.lesson
+            .questions
+            .iter()
+            .find(|question| question.id == id)
     }
 
     fn text(

@@ -149,7 +149,10 @@ impl Edited {
         let has_parts = |step: &Step| plain(&step.say).contains(PART_BREAK);
         let parts = [
             (!self.lang.is_empty(), "the story's language"),
-            (!self.material.questions.is_empty(), "the closing questions"),
+            (
+                !self.material.lesson.questions.is_empty(),
+                "the closing questions",
+            ),
             (
                 self.material.lesson.steps.iter().any(has_parts),
                 "the blank lines that choose the phones' question",

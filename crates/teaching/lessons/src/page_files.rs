@@ -2,13 +2,13 @@
 //!
 //! | file | contents |
 //! | --- | --- |
-//! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title, then the roadmap |
+//! | `index.bin` | the tracks, the paths and the lessons without their prose, then each system's name and title |
 //! | `titles.json` | by lesson or system: its title, to be read while the page loads, and the WebAssembly modules and the protocol to prefetch |
 //! | `SLUG.txt` | a line with the subtitle, then a lesson's first narration or a system's summary, for the same purpose |
-//! | `SLUG.bin` | a lesson with its options in the order shown, their original order, how many sentences its lead-in shows, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, the size of its main part, what the page needs of its edits, its sliders and its captions |
+//! | `SLUG.bin` | a lesson, with its options in the order shown and the sliders that are offered |
 //! | `SLUG.goals.bin` | its goals |
 //! | `SLUG.incident.bin` | its monitoring and post-mortem, if it is an incident |
-//! | `SLUG.questions.bin` | its closing questions |
+//! | `SLUG.questions.bin` | its closing questions alone, for a review of several lessons |
 //! | `SLUG.sweeps.bin` | the sweeps that its steps show |
 //! | `SLUG.tests.json` | the test suites of its exercises |
 //! | `SLUG.thumbnail.svg` | its picture in the gallery of articles |
@@ -25,14 +25,9 @@
 
 use std::collections::BTreeMap;
 
-use faultline_compiler::{
-    Applied, Selection, arrange_options, brief_step_of, captions_of, goals_of, incident_of,
-    lead_in_sentences_of, practice_of, questions_of, sliders_of, sweeps_of,
-};
+use faultline_compiler::{Selection, as_shown, goals_of, incident_of, practice_of, sweeps_of};
 use faultline_curriculum::{Course, Lesson, plain};
-use faultline_edits::Annotations;
 use faultline_parser::Files;
-use faultline_reader::handout::printed_questions;
 use faultline_reader::search::Corpus;
 
 use crate::{Playgrounds, thumbnail};
@@ -55,11 +50,13 @@ pub fn page_files_of(
     playgrounds: &Playgrounds,
 ) -> BTreeMap<String, Vec<u8>> {
     let sources = selection.files();
-    let corpus = Corpus::with_keywords(&without_spoilers(sources, course), selection.keywords());
+    let corpus = Corpus::with_keywords(&without_spoilers(course), selection.keywords());
     let index = Course {
         tracks: course.tracks.clone(),
         lessons: course.lessons.iter().map(entry).collect(),
         glossary: Vec::new(),
+        paths: course.paths.clone(),
+        plans: course.plans.clone(),
     };
     let previews = previews(course);
     let titles: BTreeMap<_, _> = (previews.iter())
@@ -77,13 +74,12 @@ pub fn page_files_of(
         .iter()
         .map(|system| (system.name, system.title))
         .collect();
-    let roadmap = selection.roadmap(course);
     let topics = course
         .syllabus()
         .filter_map(|lesson| practice_of(sources, lesson));
     let topics: Vec<_> = topics.collect();
     let mut files = vec![
-        ("index.bin".to_owned(), encoded(&(index, systems, &roadmap))),
+        ("index.bin".to_owned(), encoded(&(index, systems))),
         (
             "outline.bin".to_owned(),
             encoded(&selection.outline(course)),
@@ -106,52 +102,30 @@ pub fn page_files_of(
     for protocol in protocols {
         files.push((format!("{}.protocol.bin", protocol.name), encoded(protocol)));
     }
-    let unedited = selection
-        .has_edits()
-        .then(|| selection.without_edits().compile());
-    let applied = unedited
-        .and_then(Result::ok)
-        .map(|course| selection.apply_edits(&course));
-    let applied = applied.unwrap_or_default();
     for lesson in &course.lessons {
-        let mut displayed_lesson = lesson.clone();
-        let order = arrange_options(sources, &mut displayed_lesson);
+        let mut shown = as_shown(sources, lesson);
+        // Notes on steps are part of the lesson's notes, so omit them if the site withholds those.
+        if let Some(annotations) = &mut shown.annotations
+            && lesson.notes.is_empty()
+        {
+            annotations.notes.clear();
+        }
+        files.push((format!("{}.bin", lesson.slug), encoded(&shown)));
         let goals = goals_of(sources, lesson);
-        let questions = questions_of(sources, lesson);
         let sweeps = sweeps_of(sources, lesson);
-        let incident = incident_of(sources, lesson);
-        let charted: Vec<_> = sweeps.iter().map(|sweep| &sweep.step).collect();
-        let printed = printed_questions(&questions, &goals);
-        let ids: Vec<_> = goals.iter().map(|goal| &goal.id).collect();
-        files.push((
-            format!("{}.bin", lesson.slug),
-            encoded(&(
-                displayed_lesson,
-                order,
-                lead_in_sentences_of(sources, lesson),
-                ids,
-                printed,
-                charted,
-                incident.as_ref().map(|incident| &incident.diagnosis),
-                roadmap.main_part(&lesson.slug),
-                annotations(&applied, lesson),
-                sliders_of(sources, lesson),
-                captions_of(sources, lesson),
-            )),
-        ));
         if !goals.is_empty() {
             files.push((format!("{}.goals.bin", lesson.slug), encoded(&goals)));
         }
-        if let Some(incident) = &incident {
+        if let Some(incident) = &incident_of(sources, lesson) {
             files.push((format!("{}.incident.bin", lesson.slug), encoded(incident)));
         }
         if !sweeps.is_empty() {
             files.push((format!("{}.sweeps.bin", lesson.slug), encoded(&sweeps)));
         }
-        if !questions.is_empty() {
+        if !lesson.questions.is_empty() {
             files.push((
                 format!("{}.questions.bin", lesson.slug),
-                encoded(&questions),
+                encoded(&lesson.questions),
             ));
         }
         let steps = lesson.steps.iter();
@@ -171,34 +145,21 @@ pub fn page_files_of(
     files.into_iter().collect()
 }
 
-/// The page's annotations for a lesson's edits, if it has any.
-fn annotations(applied: &Applied, lesson: &Lesson) -> Option<Annotations> {
-    let mut all = applied.lessons.iter();
-    let annotations =
-        Annotations::of(all.find(|edited| edited.material.lesson.slug == lesson.slug)?);
-    // Step notes are part of the lesson's notes, so omit them if the site withholds those.
-    Some(if lesson.notes.is_empty() {
-        annotations.without_notes()
-    } else {
-        annotations
-    })
-}
-
 /// The course as the search indexes it. Search results quote a lesson's text, which could give an
 /// answer away. An incident is therefore cut off before its diagnosis step and a design brief after
 /// its own step, and both lose their recap.
-fn without_spoilers(sources: &Files, course: &Course) -> Course {
+fn without_spoilers(course: &Course) -> Course {
     let mut course = course.clone();
     for lesson in &mut course.lessons {
-        if let Some(incident) = incident_of(sources, lesson) {
+        if let Some(diagnosis) = &lesson.diagnosis {
             let steps_before_diagnosis = lesson
                 .steps
                 .iter()
-                .take_while(|step| step.id != incident.diagnosis)
+                .take_while(|step| step.id != *diagnosis)
                 .count();
             lesson.steps.truncate(steps_before_diagnosis);
             lesson.remember.clear();
-        } else if let Some(brief) = brief_step_of(sources, lesson) {
+        } else if let Some(brief) = lesson.brief_step() {
             lesson.steps.truncate(brief + 1);
             lesson.remember.clear();
         }

@@ -238,7 +238,7 @@ impl LessonState {
     /// Loads the code for goals once the reader starts the lesson, so that it is ready for the
     /// first goal.
     pub(crate) fn load_activity_if_wanted(&mut self) {
-        let has_goals = !self.content.extras().goals.is_empty();
+        let has_goals = !self.content.goal_ids().is_empty();
         let mut is_needed = has_goals && self.walkthrough.is_playing()
             || self.awaits_goal()
             || matches!(self.activity.entry, Some(Entry::Puzzle(_)));

@@ -122,15 +122,15 @@ impl LessonState {
     fn authored_captions(&self, step: &Step, from: Time) -> Option<Vec<Caption>> {
         let lesson = self.lesson();
         let index = self.destination_step();
-        let next = lesson.steps.get(index)?;
-        let mut all = self.content.extras().captions.iter();
-        let authored = all.find(|authored| authored.step == step.id && authored.next == next.id)?;
+        if step.captions.is_empty() {
+            return None;
+        }
         // The captions describe the author's program; the learner's may behave differently.
         let is_authors_run = self.session().code() == lesson.moment(index).code;
         let from_start = |caption: &Caption| Caption {
             at: caption.at.max(from),
             words: caption.words.clone(),
         };
-        is_authors_run.then(|| authored.captions.iter().map(from_start).collect())
+        is_authors_run.then(|| step.captions.iter().map(from_start).collect())
     }
 }

@@ -2,8 +2,9 @@
 //! their place in the course. It reads the same progress as the home page, so the two agree.
 
 use faultline_curriculum::Lesson;
+use faultline_curriculum::MainPart;
 use faultline_curriculum::outline::{GoalOutline, LessonOutline};
-use faultline_curriculum::roadmap::{MainPart, Path};
+use faultline_curriculum::path::Path;
 use faultline_storage::missed;
 use faultline_storage::progress::Standing;
 use faultline_storage::results::{GoalResult, Results};
@@ -69,17 +70,10 @@ pub fn goals_so_far<'a>(
 }
 
 impl Completion<'_> {
-    /// How many steps it takes to finish the lesson. An edited copy may have a different number
-    /// from the one in the roadmap.
-    fn main_steps(&self) -> usize {
-        let from_roadmap = self.journey.roadmap.main_steps(self.lesson);
-        let main = self.main_part.map_or(from_roadmap, |part| part.steps);
-        main.min(self.lesson.steps.len())
-    }
-
     fn is_finished(&self) -> bool {
         let progress = self.journey.progress.of(&self.lesson.slug);
-        main_steps_done(&progress, self.lesson, self.main_steps()) == self.main_steps()
+        main_steps_done(&progress, self.lesson, self.lesson.main_steps())
+            == self.lesson.main_steps()
     }
 
     /// The first thing that the learner reads.
@@ -96,7 +90,7 @@ impl Completion<'_> {
         let progress = self.journey.progress.of(&self.lesson.slug);
         // The last main step is marked done when the learner arrives from the one before it, so the
         // latest step to go back to is the last but one.
-        let latest = self.main_steps().checked_sub(2)?;
+        let latest = self.lesson.main_steps().checked_sub(2)?;
         let mut steps = self.lesson.steps[..latest].iter();
         let first = steps.position(|step| !progress.is_done(&step.id));
         (!self.is_finished()).then_some(first.unwrap_or(latest))

@@ -145,7 +145,7 @@ impl IncidentConsole {
     /// Whether the step shows the post-mortem, which an edited copy need not end with.
     pub fn is_post_mortem(&self, page: &LessonState) -> bool {
         let steps = &page.lesson().steps;
-        match (&page.content().extras().annotations, steps.get(self.step)) {
+        match (page.content().annotations(), steps.get(self.step)) {
             (Some(edited), Some(step)) => edited.is_original_end(&step.id),
             _ => self.step + 1 >= steps.len(),
         }

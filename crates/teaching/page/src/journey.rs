@@ -3,7 +3,7 @@
 mod onward;
 
 use faultline_curriculum::outline::GoalOutline;
-use faultline_curriculum::roadmap::{Path, Roadmap, WHOLE_COURSE};
+use faultline_curriculum::path::{Path, WHOLE_COURSE};
 use faultline_curriculum::{Course, Lesson, Step};
 use faultline_sharing::Address;
 use faultline_storage::bookmarks;
@@ -16,8 +16,6 @@ pub use onward::Onward;
 pub struct Journey<'a> {
     /// The lessons, with or without their prose.
     pub course: &'static Course,
-    /// Its paths, and the lessons' main parts.
-    pub roadmap: &'static Roadmap,
     /// The steps that are done.
     pub progress: &'a Progress,
     /// The stored [`bookmarks`].
@@ -70,7 +68,7 @@ fn rounded_time(minutes: usize) -> String {
 impl Journey<'_> {
     /// How many of the steps that it takes to finish a lesson are done, and how many there are.
     pub fn steps_done(&self, lesson: &Lesson) -> (usize, usize) {
-        let main = self.roadmap.main_steps(lesson);
+        let main = lesson.main_steps();
         (
             main_steps_done(&self.progress.of(&lesson.slug), lesson, main),
             main,
@@ -94,7 +92,7 @@ impl Journey<'_> {
         if self.choice == WHOLE_COURSE {
             return None;
         }
-        let paths = &self.roadmap.paths;
+        let paths = &self.course.paths;
         let contains_begun_lessons = |path: &&Path| {
             let mut begun = self
                 .course
@@ -103,7 +101,7 @@ impl Journey<'_> {
                 .filter(|lesson| self.is_begun(lesson));
             begun.all(|lesson| path.lessons.contains(&lesson.slug))
         };
-        let chosen = self.roadmap.path(&self.choice);
+        let chosen = self.course.path(&self.choice);
         chosen.or_else(|| paths.iter().find(contains_begun_lessons))
     }
 
@@ -134,7 +132,7 @@ impl Journey<'_> {
     /// The address at which to resume a lesson.
     pub fn resume(&self, lesson: &Lesson) -> String {
         let progress = self.progress.of(&lesson.slug);
-        let before_end = &lesson.steps[..self.roadmap.main_steps(lesson).saturating_sub(1)];
+        let before_end = &lesson.steps[..lesson.main_steps().saturating_sub(1)];
         let furthest = before_end
             .iter()
             .rposition(|step| progress.is_done(&step.id));
@@ -154,9 +152,7 @@ impl Journey<'_> {
 
     /// How long it takes to finish some lessons, in round terms.
     pub fn duration(&self, lessons: &[&Lesson]) -> String {
-        let minutes = lessons
-            .iter()
-            .map(|lesson| self.roadmap.main_minutes(lesson));
+        let minutes = lessons.iter().map(|lesson| lesson.main_minutes());
         rounded_time(minutes.sum())
     }
 
@@ -177,7 +173,7 @@ impl Journey<'_> {
     /// The minutes left in a lesson, in proportion to its remaining steps.
     pub fn minutes_left(&self, lesson: &Lesson) -> usize {
         let (done, all) = self.steps_done(lesson);
-        (self.roadmap.main_minutes(lesson) * (all - done)).div_ceil(all.max(1))
+        (lesson.main_minutes() * (all - done)).div_ceil(all.max(1))
     }
 
     /// Summarises a learner's progress in a lesson's goals, given which they have solved.
@@ -189,7 +185,7 @@ impl Journey<'_> {
         goals: &[GoalOutline],
         is_solved: impl Fn(&str) -> bool,
     ) -> Option<String> {
-        let main_steps = lesson.steps.iter().take(self.roadmap.main_steps(lesson));
+        let main_steps = lesson.steps.iter().take(lesson.main_steps());
         let is_main = |goal: &&GoalOutline| main_steps.clone().any(|step| step.id == goal.id);
         let (main, optional): (Vec<_>, Vec<_>) = goals.iter().partition(is_main);
         let [main_solved, optional_solved] =
@@ -223,7 +219,7 @@ impl Journey<'_> {
     fn unfinished_bookmark(&self, lesson: &Lesson) -> Option<usize> {
         let index = self.bookmark(lesson)?;
         let all = lesson.steps.len();
-        let is_over = if index < self.roadmap.main_steps(lesson) {
+        let is_over = if index < lesson.main_steps() {
             self.is_finished(lesson)
         } else {
             self.progress.of(&lesson.slug).steps_done(lesson) == all

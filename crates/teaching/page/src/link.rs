@@ -1,7 +1,6 @@
 //! Reading the run or story in an address. The published site loads [`read`] on demand.
 
 use faultline_curriculum::Lesson;
-use faultline_curriculum::option_order::OptionOrder;
 use faultline_run::{LinkError, SavedComparison, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;
@@ -19,7 +18,7 @@ pub fn predates_fingerprints(code: &str) -> bool {
 #[derive(Default)]
 pub struct LinkContents {
     /// A story, to be shown instead of the lesson.
-    pub story: Option<(Lesson, OptionOrder)>,
+    pub story: Option<Lesson>,
     /// The run to open.
     pub run: Option<SavedRun>,
     /// What that run is compared with.
@@ -49,10 +48,8 @@ pub fn read(address: &Address, lesson: &Lesson) -> Result<LinkContents, LinkErro
         }
         _ => [false; 2],
     };
-    let story = address.story(lesson)?.map(|mut story| {
-        let order = OptionOrder::arrange(&mut story);
-        (story, order)
-    });
+    let mut story = address.story(lesson)?;
+    story.iter_mut().for_each(Lesson::arrange_options);
     Ok(LinkContents {
         story,
         run,

@@ -391,9 +391,8 @@ impl LessonState {
     pub fn step_list(&self) -> StepList {
         let steps = &self.lesson().steps;
         let session = self.session();
-        let extras = self.content.extras();
         let current = session.step_index();
-        let unsolved = extras.diagnosis.as_ref().filter(|id| !session.is_done(id));
+        let unsolved = self.content.diagnosis().filter(|id| !session.is_done(id));
         let diagnosis = steps.iter().position(|step| Some(&step.id) == unsolved);
         let diagnosis = diagnosis.filter(|position| *position >= current);
         let brief = (current..steps.len()).find(|position| {
@@ -422,7 +421,8 @@ impl LessonState {
         StepList {
             entries: steps.iter().enumerate().map(entry).collect(),
             deeper_start: self.content.deeper_start(),
-            offers_challenges: extras.goals.iter().any(is_challenge) && diagnosis.is_none(),
+            offers_challenges: self.content.goal_ids().iter().any(is_challenge)
+                && diagnosis.is_none(),
         }
     }
 }

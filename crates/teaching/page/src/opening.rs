@@ -3,62 +3,19 @@
 use std::rc::Rc;
 
 use faultline_curriculum::Lesson;
-use faultline_curriculum::caption::StepCaptions;
-use faultline_curriculum::option_order::OptionOrder;
-use faultline_curriculum::roadmap::MainPart;
-use faultline_curriculum::slider::StepSlider;
-use faultline_edits::Annotations;
 use faultline_run::{Run, SavedComparison, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;
-use serde::Deserialize;
 
 use crate::activity::Activity;
 use crate::panel::Panel;
-
-/// The contents of a lesson's compiled file other than the [`Lesson`].
-#[derive(Clone, Default, Deserialize)]
-pub struct Extras {
-    /// The order in which the author wrote each question's options. The lesson holds them in
-    /// display order.
-    pub order: OptionOrder,
-    /// How many sentences of its first narration are true throughout its lead-in.
-    pub lead_in_sentences: usize,
-    /// The ids of its goals.
-    pub goals: Vec<String>,
-    /// Its closing questions, ready for the printed worksheet, because a browser cannot wait for a
-    /// download when it prints.
-    pub questions: String,
-    /// The ids of the steps that show a sweep.
-    pub sweeps: Vec<String>,
-    /// If it is an incident, the id of the step in which the cause is named.
-    pub diagnosis: Option<String>,
-    /// The part before "Go deeper", if the lesson is divided.
-    pub main_part: Option<MainPart>,
-    /// Set if it has been edited, whether by its course or by a link.
-    pub annotations: Option<Annotations>,
-    /// The settings that its steps offer.
-    pub sliders: Vec<StepSlider>,
-    /// The captions that its author wrote.
-    pub captions: Vec<StepCaptions>,
-    /// The encoded edits from the link, if the lesson is somebody's edited copy.
-    #[serde(skip)]
-    pub copy: Option<String>,
-    /// The original's steps that an edited copy skips, each with the kept step whose completion
-    /// counts for it.
-    #[serde(skip)]
-    pub skipped: Vec<(String, String)>,
-    /// The comparison that came with the link's run.
-    #[serde(skip)]
-    pub comparison: Option<SavedComparison>,
-}
 
 /// All that [`LessonState::open`](crate::LessonState::open) needs.
 pub struct Opening {
     /// The lesson, story or playground.
     pub lesson: Rc<Lesson>,
-    /// The rest of its compiled file.
-    pub extras: Extras,
+    /// The comparison that came with the link's run.
+    pub comparison: Option<SavedComparison>,
     /// Whether it is a lesson of the course, or a story on one.
     pub is_in_course: bool,
     /// The slug of the lesson that follows it.
@@ -96,12 +53,13 @@ pub struct Opening {
 }
 
 /// The run of the step or challenge that a fragment names, or else the lesson's opening.
-pub fn first_run(lesson: &Lesson, goals: &[String], fragment: &str) -> Run {
+pub fn first_run(lesson: &Lesson, fragment: &str) -> Run {
     let id = Address::step_in(fragment).unwrap_or_default();
     match lesson.steps.iter().position(|step| step.id == id) {
         Some(index) => lesson.moment(index),
         None => Run {
-            step: goals
+            step: lesson
+                .goal_ids
                 .iter()
                 .find(|goal| *goal == id)
                 .unwrap_or(&lesson.opening.step)

@@ -10,7 +10,6 @@ use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
 use serde::{Deserialize, Serialize};
 
-use crate::opening::Extras;
 use crate::panel::Panel;
 use crate::{Effect, LessonState, Message};
 
@@ -57,13 +56,8 @@ pub struct Unmarked {
 
 impl LessonState {
     /// Shows what the editor wants, in a lesson that differs from the open one only in its words.
-    pub fn preview(
-        &mut self,
-        lesson: Rc<Lesson>,
-        extras: Extras,
-        request: &PreviewRequest,
-    ) -> Vec<Effect> {
-        self.content.reword(Rc::clone(&lesson), extras);
+    pub fn preview(&mut self, lesson: Rc<Lesson>, request: &PreviewRequest) -> Vec<Effect> {
+        self.content.reword(Rc::clone(&lesson));
         self.playback
             .session_without_repaint()
             .reword(Lesson::clone(&lesson));

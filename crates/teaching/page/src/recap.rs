@@ -1,8 +1,8 @@
 //! A lesson's recap. At the end of the main part it leaves out the optional steps' points, which
 //! are often the answers to their goals.
 
+use faultline_curriculum::MainPart;
 use faultline_curriculum::glossary::Term;
-use faultline_curriculum::roadmap::MainPart;
 use faultline_curriculum::{Block, Inline, Lesson, Step, direction, plain, sentences};
 
 /// An author puts this, in bold, before what only the optional steps teach.

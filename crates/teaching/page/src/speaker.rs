@@ -264,7 +264,7 @@ impl LessonState {
         let is_down = |node| lab.kernel().status(node) == Some(Status::Down);
         let mut now = StepNotes::of(step);
         let mut offer = self.presenter_action();
-        if let Some(annotations) = &self.content.extras().annotations {
+        if let Some(annotations) = self.content.annotations() {
             now.notes.insert_str(0, annotations.notes_on(&step.id));
         }
         if !self.activity.has_stage() {

@@ -102,7 +102,7 @@ impl LessonState {
         Rc::clone(self.content.lesson())
     }
 
-    /// The kind of lesson, and its extras.
+    /// The lesson, and where it is shown.
     pub fn content(&self) -> &Content {
         &self.content
     }

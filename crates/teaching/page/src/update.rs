@@ -39,17 +39,16 @@ impl LessonState {
     pub fn open(opening: Opening, environment: Environment) -> (Self, Vec<Effect>) {
         let Opening {
             lesson,
-            mut extras,
+            comparison,
             mut session,
             address,
             fragment,
             is_presenting,
             ..
         } = opening;
-        let comparison = extras.comparison.take();
         let named_step = Address::step_in(&fragment);
         let is_unknown = |id: &str| {
-            extras.goals.iter().all(|goal| goal != id)
+            lesson.goal_ids.iter().all(|goal| goal != id)
                 && lesson.steps.iter().all(|step| step.id != id)
         };
         let notice = named_step
@@ -60,17 +59,17 @@ impl LessonState {
         session.mark_done(progress.done.iter().map(String::as_str));
         let mut walkthrough = Walkthrough::default();
         walkthrough.presenting = is_presenting;
-        walkthrough.set_option_order(extras.order.clone());
         // Do not restore the predictions of a learner who has been through the lesson, so that they
         // are asked again.
         let starts_over = session.step_index() == 0
-            && extras
+            && lesson
                 .main_part
                 .is_some_and(|main| main_steps_done(&progress, &lesson, main.steps) == main.steps);
         let has_finished = starts_over || progress.steps_done(&lesson) + 1 >= lesson.steps.len();
         // An edited copy's questions may have different options from the original's, so it neither
         // restores nor saves predictions.
-        if !has_finished && lesson.story.is_none() && extras.copy.is_none() {
+        let is_copy = (lesson.annotations.as_ref()).is_some_and(|edited| edited.copy.is_some());
+        if !has_finished && lesson.story.is_none() && !is_copy {
             walkthrough.guesses = progress.guesses;
         }
         if let Some(vote) = &opening.saved_vote {
@@ -107,7 +106,6 @@ impl LessonState {
         let mut page = Self {
             content: Content::new(
                 lesson.clone(),
-                extras,
                 opening.is_in_course,
                 opening.next_lesson,
                 placement,

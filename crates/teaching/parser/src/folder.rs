@@ -2,18 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use faultline_curriculum::caption::Caption;
 use faultline_curriculum::puzzle::Puzzle;
+use faultline_curriculum::slider::Slider;
 use faultline_curriculum::staging::Staging;
 use faultline_curriculum::thumbnail::FILE as THUMBNAIL;
-use faultline_curriculum::{Check, Code, Example, Lesson, Step};
+use faultline_curriculum::{Check, Code, Example, Lesson, MainPart, Step};
 use faultline_run::format::text::normalize;
 use faultline_run::{Action, Pane, Panes, Run, TimedCommand};
 use faultline_sim::Time;
 
 use crate::diagnostic::{Diagnostics, Source};
 use crate::manifest::{
-    self, ActionEntry, CheckEntry, CommandEntry, ExampleEntry, Manifest, PaneEntry, PuzzleEntry,
-    RunEntry, StepEntry, plain, text,
+    self, ActionEntry, CaptionEntry, CheckEntry, CommandEntry, ExampleEntry, Manifest, PaneEntry,
+    PuzzleEntry, RunEntry, SliderChoice, SliderEntry, StepEntry, plain, text,
 };
 use crate::prose::Prose;
 
@@ -237,6 +239,7 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
                 .map(|option| option.get_ref().clone())
                 .collect(),
             action: action(&entry.action, text(&entry.button), folder, &base_run),
+            shuffle: entry.shuffle,
             by_code: entry.by_code,
             solution: folder.program(&text(&entry.solution)),
             checks: entry.checks.iter().map(check).collect(),
@@ -245,6 +248,11 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
                 mechanism_first: entry.mechanism_first,
                 reveal: texts(&entry.reveal),
                 follow: text(&entry.follow),
+            },
+            captions: entry.captions.iter().filter_map(caption).collect(),
+            slider: match &entry.slider {
+                Some(SliderChoice::Own(declared)) => Some(slider(declared)),
+                Some(SliderChoice::Off) | None => None,
             },
             ..Step::default()
         };
@@ -261,6 +269,7 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
         step
     };
     let steps = manifest.steps.get_ref().iter().map(step).collect();
+    let first_deeper = manifest.steps.get_ref().iter().position(|step| step.deeper);
     let failures = manifest.failures.iter();
     let failures = failures.map(|entry| {
         let label = entry.button.get_ref().clone();
@@ -283,7 +292,6 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
         title: manifest.title.get_ref().clone(),
         subtitle: text(&manifest.subtitle),
         requires: texts(&manifest.requires),
-        terms: Vec::new(),
         promise: manifest.promise.get_ref().clone(),
         teaches: texts(manifest.teaches.get_ref()),
         hand_outs: texts(&manifest.hand_outs),
@@ -296,6 +304,8 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
         duration: text(&manifest.duration),
         lead_in: text(&manifest.lead_in),
         lead_in_until: text(&manifest.lead_in_until),
+        lead_in_sentences: (manifest.lead_in_sentences.as_ref())
+            .map_or(0, |count| *count.get_ref()),
         speed: manifest
             .speed
             .as_ref()
@@ -308,9 +318,14 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
         remember,
         reading,
         notes,
-        has_protocol: false,
-        story: None,
-        suites: Default::default(),
+        main_part: first_deeper
+            .filter(|steps| *steps > 0)
+            .map(|steps| MainPart {
+                steps,
+                questions: 0,
+            }),
+        // The compiler adds what comes from the folder's other files.
+        ..Lesson::default()
     }
 }
 
@@ -375,6 +390,28 @@ fn action(entry: &ActionEntry, label: String, folder: &Folder, base_run: &Run) -
         commands: commands.map(|text| text.get_ref().clone()).collect(),
         play: text(&entry.play),
         speed: entry.speed.as_ref().map(|speed| *speed.get_ref()),
+    }
+}
+
+/// A caption as plain data; none if its time is invalid, which lint reports.
+fn caption(entry: &CaptionEntry) -> Option<Caption> {
+    let at = entry.at.as_ref();
+    Some(Caption {
+        at: at.map_or(Ok(Time::ZERO), |at| at.get_ref().parse()).ok()?,
+        words: entry.says.get_ref().clone(),
+    })
+}
+
+/// A slider as plain data.
+pub fn slider(entry: &SliderEntry) -> Slider {
+    let values = entry.values.iter();
+    Slider {
+        param: entry.param.get_ref().clone(),
+        label: text(&entry.label),
+        pane: text(&entry.pane),
+        stops: values.map(|value| value.get_ref().0.clone()).collect(),
+        says: text(&entry.says),
+        is_from_article: false,
     }
 }
 

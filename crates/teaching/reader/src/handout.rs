@@ -243,21 +243,16 @@ pub fn key_with_goals(lesson: &Lesson, goals: &[Goal]) -> String {
     element("article class=handout", &parts.join("\n"))
 }
 
-/// The closing questions on the worksheet of a lesson with these goals. A brief's questions would
-/// give away its answer, so they are only mentioned. They cannot simply be omitted, because the
-/// page takes an empty text to mean that there are none.
-#[doc(hidden)]
-pub fn printed_questions(questions: &[Question], goals: &[Goal]) -> String {
-    let has_brief = goals
-        .iter()
-        .any(|goal| goal.kind() == Kind::Design && !goal.is_challenge());
-    if has_brief && !questions.is_empty() {
+/// The closing questions on a lesson's worksheet. A brief's questions would give away its answer,
+/// so they are only mentioned.
+pub fn printed_questions(lesson: &Lesson) -> String {
+    if lesson.brief_step().is_some() && !lesson.questions.is_empty() {
         return element(
             "article class=handout",
             "<p>The closing questions follow the debrief.</p>",
         );
     }
-    closing_questions(questions, false)
+    closing_questions(&lesson.questions, false)
 }
 
 /// The closing questions, to follow a worksheet or, with their answers, a key.

@@ -10,7 +10,6 @@ pub use vote::Vote;
 
 use std::cell::RefCell;
 
-use faultline_curriculum::option_order::OptionOrder;
 use faultline_session::{Script, Session};
 use faultline_sim::{Span, Time};
 
@@ -63,17 +62,10 @@ pub struct Walkthrough {
     /// Whether an exercise's solution is being played to a class.
     is_demonstrating: bool,
     vote: Option<Vote>,
-    order: OptionOrder,
     script: RefCell<Script>,
 }
 
 impl Walkthrough {
-    /// Sets how the options of the session's lesson were arranged. Answers and show-of-hands counts
-    /// arrive indexed by an option's displayed position, but are saved by its written position.
-    pub fn set_option_order(&mut self, order: OptionOrder) {
-        self.order = order;
-    }
-
     /// Whether a step's action is still playing.
     pub fn is_playing(&self) -> bool {
         self.playing_to.is_some()
@@ -101,7 +93,7 @@ impl Walkthrough {
     /// is no answer.
     pub fn is_right(&self, session: &Session, index: usize) -> Option<bool> {
         let step = session.lesson()?.steps.get(index)?;
-        Some(self.guess(&step.id)? == self.order.written(index, step.answer))
+        Some(self.guess(&step.id)? == step.written_index(step.answer))
     }
 
     /// Whether the current step's question still waits for an answer.
@@ -137,7 +129,7 @@ impl Walkthrough {
     /// Records the reader's answer to the current step's question.
     pub fn answer(&mut self, session: &Session, option: usize) {
         if let Some(step) = session.current_step() {
-            let option = self.order.written(session.step_index(), option);
+            let option = step.written_index(option);
             self.guesses.retain(|(id, _)| *id != step.id);
             self.guesses.push((step.id.clone(), option));
         }
@@ -173,7 +165,6 @@ impl Walkthrough {
     pub fn begin_again(&mut self) {
         *self = Self {
             presenting: self.presenting,
-            order: std::mem::take(&mut self.order),
             ..Self::default()
         };
     }

@@ -30,17 +30,12 @@ impl Story {
         }
     }
 
-    /// A lessons folder with this story as its only lesson, on the same track as `base`.
+    /// A lessons folder with this story as its only lesson, on the same track as `base`. Any texts
+    /// in `wording` replace the story's plain ones.
     ///
     /// # Errors
     /// As [`Story::lesson`].
-    pub fn to_folder(&self, base: &Lesson) -> Result<Files, LinkError> {
-        self.to_worded_folder(base, &Wording::default())
-    }
-
-    /// Like [`Story::to_folder`], with these texts in place of the story's plain ones.
-    #[doc(hidden)]
-    pub fn to_worded_folder(&self, base: &Lesson, wording: &Wording) -> Result<Files, LinkError> {
+    pub fn to_folder(&self, base: &Lesson, wording: &Wording) -> Result<Files, LinkError> {
         let mut lesson = self.lesson(base)?;
         let slug = self.slug();
         lesson.subtitle.clone_from(&wording.subtitle);

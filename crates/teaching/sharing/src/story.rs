@@ -132,6 +132,7 @@ impl Story {
             title,
             subtitle: String::new(),
             requires: Vec::new(),
+            main_part: None,
             ..base.entry()
         })
     }

@@ -1,5 +1,5 @@
-//! The extra texts of a story. They are kept here because [`Story`](crate::Story) is a released
-//! type, which cannot gain fields.
+//! The Markdown with which a story is written as a lesson folder. A [`Story`](crate::Story) itself
+//! has only the plain texts that its links hold.
 
 use faultline_curriculum::staging::Staging;
 

@@ -2,8 +2,7 @@
 //! Nothing is simulated here.
 
 use faultline_compiler::{
-    arrange_options, brief_step_of, briefs_about, deeper_step_of, goals_of, incident_of,
-    incidents_about, is_withheld, questions_of, sweeps_of,
+    briefs_about, goals_of, incident_of, incidents_about, is_withheld, sweeps_of,
 };
 use faultline_curriculum::{Block, Inline, Lesson, Link, Step, plain};
 use faultline_goals::{Goal, Kind};
@@ -35,7 +34,7 @@ impl Article {
     /// keep the order in which they were written.
     pub fn new(files: &Files, lesson: &Lesson, solutions: &Solutions) -> Self {
         let mut lesson = lesson.clone();
-        arrange_options(files, &mut lesson);
+        lesson.arrange_options();
         let mut source = Source::new(files, &lesson);
         let plan = source.read(&lesson);
         let goals = goals_of(files, &lesson).into_iter();
@@ -45,8 +44,6 @@ impl Article {
             lesson: &lesson,
             solutions,
             goals,
-            deeper: deeper_step_of(files, &lesson),
-            is_incident: incident_of(files, &lesson).is_some(),
             sweeps: sweeps_of(files, &lesson),
             wording: Wording::new(&plan),
             plan,
@@ -63,7 +60,6 @@ impl Article {
             mut wording,
             mut source,
             parts,
-            is_incident,
             ..
         } = composer;
         let closing = [&lesson.remember, &lesson.reading].map(|blocks| wording.blocks(blocks));
@@ -75,7 +71,7 @@ impl Article {
         }
         let mut mistakes = source.mistakes;
         // Ignore mistakes in an edited lesson, since `article.toml` was written for the original.
-        if faultline_compiler::edits_of(files, &lesson).is_some() {
+        if lesson.annotations.is_some() {
             mistakes.clear();
         }
         mistakes.sort();
@@ -86,11 +82,10 @@ impl Article {
             .reading
             .extend(Link::to_briefs(&briefs_about(files, &lesson.slug)));
         Self {
-            questions: questions_of(files, &lesson),
             solutions: solutions.clone(),
             // An incident's console and the studio need the whole window, so their goals cannot be
             // played in a frame within the article.
-            plays_goals: !is_incident && lesson.opening.system != "studio",
+            plays_goals: lesson.diagnosis.is_none() && lesson.opening.system != "studio",
             lesson,
             parts,
             challenges,
@@ -119,9 +114,6 @@ struct Composer<'a> {
     solutions: &'a Solutions,
     goals: Vec<Goal>,
     sweeps: Vec<StepSweep>,
-    /// The id of the first optional step.
-    deeper: Option<String>,
-    is_incident: bool,
     plan: Plan,
     source: Source<'a>,
     wording: Wording,
@@ -145,7 +137,7 @@ impl Composer<'_> {
         if incident.is_some() {
             self.paragraph(SPOILER_WARNING);
         }
-        let brief = brief_step_of(self.files, lesson);
+        let brief = lesson.brief_step();
         for (index, step) in lesson.steps.iter().enumerate() {
             if !is_withheld(self.files, &lesson.slug, &step.id) {
                 self.step(index, step);
@@ -169,7 +161,7 @@ impl Composer<'_> {
         }
         // Open the article with a figure, except for an incident, where it would give the cause
         // away above the spoiler warning.
-        if !self.is_incident
+        if self.lesson.diagnosis.is_none()
             && let Some(figure) = self.take_first_mechanism().or_else(|| self.opening_scene())
         {
             self.parts.insert(0, figure);
@@ -308,7 +300,7 @@ impl Composer<'_> {
 
     fn section(&mut self, index: usize, plan: &mut StepPlan, is_task: bool) {
         let step = &self.lesson.steps[index];
-        if self.deeper.as_ref() == Some(&step.id) {
+        if index == self.lesson.main_steps() {
             self.paragraph(DEEPER_NOTE);
             let title = match plan.section.take().filter(|title| !title.is_empty()) {
                 Some(title) => format!("Go deeper: {title}"),

@@ -133,6 +133,8 @@ fn without_prose(lesson: &Lesson) -> Lesson {
         remember: Vec::new(),
         reading: Vec::new(),
         notes: Vec::new(),
+        questions: Vec::new(),
+        annotations: None,
         ..lesson.clone()
     }
 }

@@ -20,7 +20,6 @@ mod wording;
 
 use faultline_compiler::{Selection, briefs_about, incidents_about};
 use faultline_curriculum::Lesson;
-use faultline_curriculum::question::Question;
 use faultline_goals::Goal;
 use faultline_parser::{Diagnostic, Files};
 
@@ -45,7 +44,6 @@ pub enum Solutions {
 pub struct Article {
     lesson: Lesson,
     parts: Vec<Part>,
-    questions: Vec<Question>,
     /// The goals that belong to no step.
     challenges: Vec<Goal>,
     solutions: Solutions,

@@ -333,7 +333,7 @@ impl Assembly {
 
     fn opening(&self, lesson: &Lesson, maker: Maker) -> Vec<SiteFile> {
         let addresses = opening::SUFFIXES.map(|suffix| format!("{COURSE}/{}{suffix}", lesson.slug));
-        let opening = Opening::new(&self.selection, &self.course, lesson);
+        let opening = Opening::new(&self.selection, lesson);
         self.recorder(lesson, maker)
             .opening(lesson, &opening, addresses)
     }

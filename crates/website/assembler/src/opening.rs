@@ -17,9 +17,7 @@ mod raster;
 pub(crate) mod snapshot;
 mod still;
 
-use faultline_compiler::{
-    Selection, arrange_options, incident_of, lead_in_sentences_of, sliders_of, sweeps_of,
-};
+use faultline_compiler::{Selection, offered_slider};
 use faultline_curriculum::{Course, Lesson};
 use faultline_run::Engine;
 use faultline_session::Session;
@@ -42,31 +40,17 @@ pub(crate) const SUFFIXES: [&str; 5] = [
 pub(crate) struct Opening {
     /// The lesson, with its options in the order in which they are shown.
     lesson: Lesson,
-    /// The number of steps, without the *Go deeper* part.
-    step_count: usize,
-    lead_in_sentences: usize,
-    is_incident: bool,
-    shows_sweep: bool,
     /// The label of the first step's slider.
     slider: Option<String>,
 }
 
 impl Opening {
-    pub fn new(selection: &Selection, course: &Course, lesson: &Lesson) -> Self {
-        let sources = selection.files();
+    pub fn new(selection: &Selection, lesson: &Lesson) -> Self {
         let mut shown = lesson.clone();
-        arrange_options(sources, &mut shown);
-        let main_part = selection.roadmap(course).main_part(&lesson.slug);
-        let is_first = |id: &str| lesson.steps.first().is_some_and(|step| step.id == id);
-        let mut sliders = sliders_of(sources, lesson).into_iter();
-        let slider = sliders.find(|slider| is_first(&slider.step));
+        shown.arrange_options();
         Self {
-            slider: slider.map(|slider| slider.label),
             lesson: shown,
-            step_count: main_part.map_or(lesson.steps.len(), |part| part.steps),
-            lead_in_sentences: lead_in_sentences_of(sources, lesson),
-            is_incident: incident_of(sources, lesson).is_some(),
-            shows_sweep: (sweeps_of(sources, lesson).iter()).any(|sweep| is_first(&sweep.step)),
+            slider: offered_slider(selection.files(), lesson, 0).map(|slider| slider.label),
         }
     }
 

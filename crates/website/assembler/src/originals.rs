@@ -15,13 +15,7 @@ use faultline_edits::Edits;
 use crate::Files;
 
 /// The suffixes of the lesson files that also get an `.original` version.
-const RENAMED_SUFFIXES: [&str; 5] = [
-    "bin",
-    "goals.bin",
-    "questions.bin",
-    "incident.bin",
-    "tests.json",
-];
+const RENAMED_SUFFIXES: [&str; 4] = ["bin", "goals.bin", "incident.bin", "tests.json"];
 /// The file that needs no second version: sweeps are looked up by step, so the original's serve the
 /// edited lesson too.
 const SHARED_SUFFIX: &str = "sweeps.bin";

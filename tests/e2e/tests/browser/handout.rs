@@ -4,7 +4,7 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::author::{Files, goals_of, questions_of};
+use faultline_course::author::{Files, goals_of};
 use faultline_course::handout::{closing_questions, worksheet_with_goals};
 use faultline_course::{Lesson, Session};
 use faultline_e2e::fantoccini::wd::{PrintConfiguration, PrintSize};
@@ -66,7 +66,7 @@ fn native_worksheet(files: &Files, lesson: &Lesson) -> Result<String> {
     while !session.settle(u64::MAX).reached {}
     let goals = goals_of(files, lesson).into_iter().map(|goal| goal.id);
     let sheet = worksheet_with_goals(lesson, &session, "", &goals.collect::<Vec<_>>());
-    Ok(sheet + &closing_questions(&questions_of(files, lesson), false))
+    Ok(sheet + &closing_questions(&lesson.questions, false))
 }
 
 #[tokio::test]

@@ -2,11 +2,9 @@
 
 use std::fs;
 
-use anyhow::{Context as _, Error, Result, ensure};
-use faultline_course::author::questions_of;
+use anyhow::{Context as _, Result, ensure};
 use faultline_course::question::Question;
 use faultline_e2e::{Page, Visit, visit};
-use faultline_lessons::read_folder;
 use serde_json::json;
 
 use super::support::course::{self, COURSE, checkout};
@@ -159,9 +157,8 @@ async fn the_home_page_reviews_missed_questions_and_counts_goals() -> Result<()>
 }
 
 fn bully_questions() -> Result<Vec<Question>> {
-    let files = read_folder(&checkout().join("lessons")).map_err(Error::msg)?;
     let lesson = COURSE.lesson("09-bully").context("no lesson")?;
-    Ok(questions_of(&files, lesson))
+    Ok(lesson.questions.clone())
 }
 
 /// The keys that answer the closing questions on the bully algorithm.

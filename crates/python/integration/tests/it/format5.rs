@@ -1,7 +1,6 @@
 //! The additions of lesson format 5: one picture that shows what the text says, and an optional
 //! part.
 
-use faultline_compiler::deeper_step_of;
 use faultline_course::author::{Files, compile, lint};
 use faultline_view::arrangement::Shown;
 
@@ -54,14 +53,9 @@ fn lint_messages(edits: &[Edit]) -> String {
 fn the_mechanism_is_the_default_and_the_optional_part_is_found() {
     let lesson = compile(&files(&[])).unwrap().lessons.remove(0);
     assert_eq!(lesson.steps[0].staging.view, Shown::Mechanism);
-    assert_eq!(
-        deeper_step_of(&files(&[]), &lesson).as_deref(),
-        Some("goal")
-    );
-    assert_eq!(
-        deeper_step_of(&files(&[(TOML, "deeper = true", "")]), &lesson),
-        None
-    );
+    assert_eq!(lesson.steps[lesson.main_steps()].id, "goal");
+    let undivided = compile(&files(&[(TOML, "deeper = true", "")])).unwrap();
+    assert_eq!(undivided.lessons[0].main_part, None);
 }
 
 #[test]

@@ -16,7 +16,6 @@ pub(super) use proof::prove;
 pub use search::Trick;
 
 use faultline_curriculum::{Lesson, Link};
-use faultline_goals::Kind;
 use faultline_parser::{Diagnostics, Files};
 
 use super::file::{Entry, TermsEntry};
@@ -28,14 +27,6 @@ use crate::Selection;
 /// The answer keys of the briefs of a lesson that was compiled from these files.
 pub fn answer_keys_of(files: &Files, lesson: &Lesson) -> Vec<AnswerKey> {
     read_keys(files, lesson).into_iter().flatten().collect()
-}
-
-/// The index of the first step with a brief. Any later step may give its answer away.
-pub fn brief_step_of(files: &Files, lesson: &Lesson) -> Option<usize> {
-    entries(files, &lesson.slug).first()?;
-    let mut goals = goals_of(files, lesson).into_iter();
-    let brief = goals.find(|goal| goal.kind() == Kind::Design)?;
-    lesson.steps.iter().position(|step| step.id == brief.id)
 }
 
 /// A link to each lesson that has a brief, with the slugs of the lessons that its debrief (the

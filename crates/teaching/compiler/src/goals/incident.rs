@@ -10,14 +10,14 @@ pub(super) use proof::prove;
 pub(super) use response::adapt;
 
 use faultline_curriculum::{Lesson, Link};
+use faultline_goals::Goal;
 use faultline_incidents::Incident;
-use faultline_parser::folder::{self, INCIDENT};
-use faultline_parser::{Diagnostics, Files, Source, manifest, prose};
+use faultline_parser::folder::INCIDENT;
+use faultline_parser::{Diagnostics, Files, Source};
 
 use super::goals_of;
 use super::links::{check_lessons, link_to};
 use crate::Selection;
-use crate::designs::Designs;
 use file::File;
 
 /// The incident of a lesson that was compiled from these files, if it is one.
@@ -29,37 +29,12 @@ pub fn incident_of(files: &Files, lesson: &Lesson) -> Option<Incident> {
     };
     // The file describes all three of the incident's goals, but the edits may have skipped some.
     // Read it against the lesson's original steps, and apply the edits afterwards.
-    let unedited = with_written_steps(files, lesson)?;
-    let acts = super::read(files, &unedited, &mut Diagnostics::default());
+    let unedited = lesson.annotations.as_ref()?.original.as_deref()?;
+    let acts = super::read(files, unedited, &mut Diagnostics::default());
     let acts: Vec<_> = acts.into_iter().map(|(goal, _)| goal).collect();
-    let mut incident = reader::read(files, &file, &unedited, &acts).ok()?;
-    edits.reword_incident(&unedited, &goals, &mut incident);
+    let mut incident = reader::read(files, &file, unedited, &acts).ok()?;
+    edits.reword_incident(unedited, &goals, &mut incident);
     Some(incident)
-}
-
-/// A copy of an edited lesson, with the opening run, duration and steps restored to those in its
-/// folder.
-fn with_written_steps(files: &Files, lesson: &Lesson) -> Option<Lesson> {
-    let ignored = &mut Diagnostics::default();
-    let folders = folder::sort_out(files, ignored);
-    let folder = folders.iter().find(|folder| folder.slug == lesson.slug)?;
-    let mut manifest = manifest::read(&folder.toml, ignored)?;
-    let slug = folder.slug;
-    Designs { files, slug }.install(&mut manifest, &folder.toml, ignored);
-    let prose = prose::read(&folder.md, &Default::default(), ignored);
-    let mut unedited = folder::assemble(folder, &manifest, prose);
-    unedited.opening.code.clone_from(&lesson.opening.code);
-    if unedited.duration.is_empty() {
-        unedited.duration = faultline_systems::find(&unedited.opening.system)?
-            .duration
-            .to_string();
-    }
-    Some(Lesson {
-        opening: unedited.opening,
-        duration: unedited.duration,
-        steps: unedited.steps,
-        ..lesson.clone()
-    })
 }
 
 /// The incidents whose post-mortems link to a lesson.
@@ -91,18 +66,25 @@ fn parse<'a>(
     Some((source, file.ok()?))
 }
 
-/// Reports what is wrong with the file, without playing anything.
-pub(crate) fn check(selection: &Selection, lesson: &Lesson, diagnostics: &mut Diagnostics) {
+/// If the lesson is an incident, the id of the step in which the cause is named. Reports what is
+/// wrong with the file, without playing anything.
+pub(crate) fn diagnosis_step(
+    selection: &Selection,
+    lesson: &Lesson,
+    goals: &[Goal],
+    diagnostics: &mut Diagnostics,
+) -> Option<String> {
     let files = selection.files();
-    let Some((source, file)) = parse(files, &lesson.slug, diagnostics) else {
-        return;
-    };
-    // Skip this if the lesson already has errors. An invalid goal is left out of `goals_of`, so it
+    let (source, file) = parse(files, &lesson.slug, diagnostics)?;
+    let mut diagnosis = None;
+    // Skip this if the lesson already has errors. An invalid goal is left out of `goals`, so it
     // would be reported a second time as missing.
-    if !diagnostics.any_in(&lesson.slug)
-        && let Err((span, message)) = reader::read(files, &file, lesson, &goals_of(files, lesson))
-    {
-        diagnostics.add(&source, span, message);
+    if !diagnostics.any_in(&lesson.slug) {
+        match reader::read(files, &file, lesson, goals) {
+            Ok(incident) => diagnosis = Some(incident.diagnosis),
+            Err((span, message)) => diagnostics.add(&source, span, message),
+        }
     }
     check_lessons(selection, &file.post_mortem.lessons, &source, diagnostics);
+    diagnosis
 }

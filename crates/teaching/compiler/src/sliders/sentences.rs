@@ -1,7 +1,7 @@
 //! Works out what a step's slider says at each of its stops, for lint and for its author to read.
 
 use faultline_curriculum::Course;
-use faultline_curriculum::slider::StepSlider;
+use faultline_curriculum::slider::Slider;
 use faultline_experiments::{Comparison, Outcome, Sentence, StepWording, checked_sentence};
 use faultline_run::{Engine, Panes, Run};
 use faultline_session::Session;
@@ -11,7 +11,7 @@ use faultline_sim::Time;
 pub fn sentences_at_stops(
     course: &Course,
     run: &Run,
-    slider: &StepSlider,
+    slider: &Slider,
     engine: Option<&dyn Engine>,
 ) -> Vec<Result<Sentence, String>> {
     let only_pane = run.panes.iter().position(|pane| pane.id == slider.pane);
@@ -68,7 +68,7 @@ pub fn sentences_at_stops(
 pub(super) fn check(
     course: &Course,
     run: &Run,
-    slider: &StepSlider,
+    slider: &Slider,
     engine: Option<&dyn Engine>,
 ) -> Result<(), String> {
     let mut figures_by_stop = Vec::new();

@@ -1,7 +1,7 @@
 //! The lint's check that a caption appears only once the event that it describes has happened.
 
 use faultline_compiler::withhold;
-use faultline_course::author::{Files, Selection, captions_of, compile, lint};
+use faultline_course::author::{Files, Selection, compile, lint};
 
 /// A lesson with these captions on a step that plays from 1 s to 2 s. Node D joins at the start of
 /// the step, and rebalancing ends at 1.59 s.
@@ -47,9 +47,9 @@ fn captions_with_evidence_pass_and_are_compiled_in_order() {
            {{ at = "2s", says = "Done.", event = "Rebalancing ends" }}"#
     ));
     assert_eq!(lint(&files, None), []);
-    let written = captions_of(&files, &compile(&files).unwrap().lessons[0]);
-    assert_eq!((&*written[0].step, &*written[0].next), ("three", "four"));
-    let captions = written[0].captions.iter();
+    let steps = &compile(&files).unwrap().lessons[0].steps;
+    assert_eq!((&*steps[0].id, &*steps[1].id), ("three", "four"));
+    let captions = steps[0].captions.iter();
     let captions: Vec<_> = captions
         .map(|caption| format!("{} {}", caption.at, caption.words))
         .collect();
@@ -107,10 +107,11 @@ fn a_withheld_step_takes_the_captions_on_both_sides_along() {
     let files = lesson(r#"{ says = "Node D joins." }"#);
     let course = compile(&files).unwrap();
     let lesson = &course.lessons[0];
-    assert_eq!(captions_of(&files, lesson).len(), 1);
+    assert_eq!(lesson.steps[0].captions.len(), 1);
     for step in ["three", "four"] {
         let mut selection = Selection::new(files.clone(), Files::default());
-        withhold(&mut selection, &lesson.slug, &[step.to_owned()]);
-        assert!(captions_of(selection.files(), lesson).is_empty(), "{step}");
+        let mut lesson = lesson.clone();
+        withhold(&mut selection, &mut lesson, &[step.to_owned()]);
+        assert_eq!(lesson.steps[0].captions, [], "{step}");
     }
 }

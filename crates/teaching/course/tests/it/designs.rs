@@ -176,7 +176,10 @@ fn a_story_may_change_the_design_between_its_steps() {
         steps: sessions.iter().map(step).collect(),
     };
     let files = story
-        .to_folder(&Lesson::standalone(&sessions[0].run(), &INFO))
+        .to_folder(
+            &Lesson::standalone(&sessions[0].run(), &INFO),
+            &Default::default(),
+        )
         .unwrap();
     for read in [
         Story::from_link(&story.to_link().unwrap()).unwrap(),

@@ -1,6 +1,6 @@
 //! The sentences that are shown while a lesson plays into its first step.
 
-use faultline_course::author::{Files, compile, lead_in_sentences_of, lint};
+use faultline_course::author::{Files, compile, lint};
 
 /// Node D joins during the lead-in, and 74.6% of the keys have moved by its end.
 const MANIFEST: &str = r#"
@@ -53,8 +53,7 @@ fn no_sentence_is_shown_unless_the_lesson_says_so() {
         let files = lesson(setting, narration);
         let course = compile(&files).unwrap();
         assert_eq!(
-            lead_in_sentences_of(&files, &course.lessons[0]),
-            expected_count,
+            course.lessons[0].lead_in_sentences, expected_count,
             "{narration}"
         );
     }

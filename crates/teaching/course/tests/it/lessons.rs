@@ -152,7 +152,6 @@ fn every_lesson_that_is_not_an_exercise_has_a_goal() {
     let files = lessons();
     let course = course();
     let mut problems = Vec::new();
-    let roadmap = Selection::new(lessons(), Files::new()).roadmap(&course);
     for lesson in &course.lessons {
         let goals = goals_of(&files, lesson);
         let first = lesson
@@ -163,7 +162,7 @@ fn every_lesson_that_is_not_an_exercise_has_a_goal() {
         if first.is_none() && !is_exercise {
             problems.push(format!("{} has no goal", lesson.slug));
         }
-        if first >= Some(roadmap.main_steps(lesson)) {
+        if first >= Some(lesson.main_steps()) {
             problems.push(format!("{} has no goal before Go deeper", lesson.slug));
         }
         if FIRST_TOPICS.contains(&lesson.number) && (first > Some(2) || goals.len() < 3) {

@@ -1,11 +1,10 @@
 //! The order in which options are shown, and what saved answers mean under it.
 
-use faultline_course::author::{arrange_options, compile};
-use faultline_course::option_order::OptionOrder;
+use faultline_course::author::compile;
 use faultline_course::walkthrough::Walkthrough;
 use faultline_course::{Course, Lesson, Session, Step};
 
-use crate::lessons::{course, lessons};
+use crate::lessons::course;
 
 /// A question with these options, separated by `|`, as it is shown.
 fn arranged(id: &str, options: &str, answer: usize) -> Step {
@@ -19,7 +18,7 @@ fn arranged(id: &str, options: &str, answer: usize) -> Step {
         steps: vec![step],
         ..Lesson::default()
     };
-    OptionOrder::arrange(&mut lesson);
+    lesson.arrange_options();
     lesson.steps.remove(0)
 }
 
@@ -86,7 +85,7 @@ fn the_author_decides_whether_a_step_is_shuffled() {
             &format!("options = [{options}]\nanswer = {first}\n{shuffle}"),
         );
         let mut lesson = compile(&files).unwrap().lessons.remove(0);
-        arrange_options(&files, &mut lesson);
+        lesson.arrange_options();
         lesson.steps[1].options.join(" ")
     };
     let words = "'few', 'some', 'many', 'most'";
@@ -107,7 +106,7 @@ fn answers_and_votes_are_saved_in_the_written_order() {
     lesson.steps[1].options = ["3", "1", "2"].map(str::to_owned).into();
     lesson.steps[1].answer = 0;
     let mut walk = Walkthrough::default();
-    walk.set_option_order(OptionOrder::arrange(&mut lesson));
+    lesson.arrange_options();
     let opening = lesson.opening.clone();
     let session = Session::open(&Course::of(lesson), opening).unwrap();
 
@@ -221,10 +220,9 @@ pub fn biases(lessons: &[Lesson]) -> Vec<String> {
 
 #[test]
 fn no_guessing_strategy_beats_chance_on_the_courses_questions() {
-    let files = lessons();
     let mut lessons = course().lessons;
     for lesson in &mut lessons {
-        arrange_options(&files, lesson);
+        lesson.arrange_options();
     }
     assert_eq!(biases(&lessons), [""; 0]);
 }

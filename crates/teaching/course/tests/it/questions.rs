@@ -1,9 +1,9 @@
 //! Closing questions: `questions.toml`, and those of the built-in course.
 
-use faultline_course::author::{Files, compile, questions_of};
+use faultline_course::author::{Files, compile};
 use faultline_course::{Lesson, Step};
 
-use crate::lessons::{course, lessons};
+use crate::lessons::course;
 use crate::option_order::biases;
 
 const FILE: &str = "01-tiny/questions.toml";
@@ -24,9 +24,10 @@ fn with(text: &str) -> Files {
 #[test]
 fn options_are_arranged_and_the_answer_follows() {
     let lesson = crate::tiny::course().lessons.remove(0);
-    assert!(questions_of(&crate::tiny::files(), &lesson).is_empty());
+    assert!(lesson.questions.is_empty());
     for (more, options, answer) in [("", "234", 2), ("shuffle = false", "423", 0)] {
-        let question = questions_of(&with(&format!("{QUESTION}{more}")), &lesson).remove(0);
+        let course = compile(&with(&format!("{QUESTION}{more}"))).unwrap();
+        let question = &course.lessons[0].questions[0];
         assert_eq!(
             (&*question.options.concat(), question.answer),
             (options, answer)
@@ -74,10 +75,9 @@ fn mistakes_are_reported_where_they_are() {
 
 #[test]
 fn every_lesson_ends_with_questions() {
-    let files = lessons();
     let course = course();
     let lacking: Vec<_> = (course.lessons.iter())
-        .filter(|lesson| questions_of(&files, lesson).len() < 3)
+        .filter(|lesson| lesson.questions.len() < 3)
         .map(|lesson| &*lesson.slug)
         .collect();
     assert_eq!(lacking, [""; 0]);
@@ -85,10 +85,9 @@ fn every_lesson_ends_with_questions() {
 
 #[test]
 fn no_guessing_strategy_beats_chance_on_the_closing_questions() {
-    let files = lessons();
     let course = course();
     let steps = (course.lessons.iter())
-        .flat_map(|lesson| questions_of(&files, lesson))
+        .flat_map(|lesson| lesson.questions.clone())
         .map(|question| Step {
             options: question.options,
             answer: question.answer,

@@ -1,7 +1,9 @@
 //! The sliders that a lesson's steps offer.
 
-use faultline_course::author::{Files, compile, lint, sentences_at_stops, sliders_of};
+use faultline_compiler::{Selection, offered_slider};
+use faultline_course::author::{Files, compile, lint, sentences_at_stops};
 use faultline_course::{Lesson, Panes, Run, Session};
+use faultline_curriculum::slider::Slider;
 
 use crate::lessons::{course, lessons};
 
@@ -65,11 +67,22 @@ fn small_lesson(step: &str, line: &str, article: &str) -> Files {
     files
 }
 
+/// The sliders that a lesson offers, each with the index of its step.
+fn sliders_of(files: &Files, lesson: &Lesson) -> Vec<(usize, Slider)> {
+    let offered = |index| Some((index, offered_slider(files, lesson, index)?));
+    (0..lesson.steps.len()).filter_map(offered).collect()
+}
+
 fn describe_sliders(files: &Files, lesson: &Lesson) -> Vec<String> {
     let sliders = sliders_of(files, lesson).into_iter();
     sliders
-        .map(|slider| {
-            let fields = [slider.step, slider.param, slider.pane, slider.label];
+        .map(|(index, slider)| {
+            let fields = [
+                lesson.steps[index].id.clone(),
+                slider.param,
+                slider.pane,
+                slider.label,
+            ];
             format!("{}: {}", fields.join("/"), slider.stops.join(" "))
         })
         .collect()
@@ -86,9 +99,10 @@ fn each_key_lesson_has_a_slider_in_its_first_six_steps() {
     for slug in KEY_LESSONS {
         let lesson = course.lesson(slug).unwrap();
         let sliders = sliders_of(&files, lesson);
-        let first = sliders.first().map(|slider| &slider.step);
-        let mut early = lesson.steps.iter().take(6);
-        assert!(early.any(|step| Some(&step.id) == first), "{slug}");
+        assert!(
+            sliders.first().is_some_and(|(index, _)| *index < 6),
+            "{slug}"
+        );
     }
 }
 
@@ -96,8 +110,8 @@ fn each_key_lesson_has_a_slider_in_its_first_six_steps() {
 fn every_built_in_slider_has_a_sentence_of_its_own() {
     let files = lessons();
     for lesson in &course().lessons {
-        for slider in sliders_of(&files, lesson) {
-            assert_ne!(slider.says, "", "{}: {}", lesson.slug, slider.step);
+        for (index, slider) in sliders_of(&files, lesson) {
+            assert_ne!(slider.says, "", "{}: step {index}", lesson.slug);
         }
     }
 }
@@ -107,11 +121,10 @@ fn every_stop_is_accepted_by_its_steps_run_and_keeps_its_commands() {
     let files = lessons();
     let course = course();
     for lesson in &course.lessons {
-        for slider in sliders_of(&files, lesson) {
-            let index = lesson.steps.iter().position(|step| step.id == slider.step);
+        for (index, slider) in sliders_of(&files, lesson) {
             let start = Run {
                 at: 0,
-                ..lesson.moment(index.unwrap())
+                ..lesson.moment(index)
             };
             let pane = start.panes.iter().position(|pane| pane.id == slider.pane);
             assert_eq!(pane.is_none(), slider.pane.is_empty(), "{slider:?}");
@@ -253,7 +266,7 @@ fn a_slider_has_its_authors_sentence_or_else_the_headline() {
         assert_eq!(lint(&files, None), [], "{table}");
         let course = compile(&files).unwrap();
         let lesson = &course.lessons[0];
-        let slider = &sliders_of(&files, lesson)[0];
+        let slider = &sliders_of(&files, lesson)[0].1;
         let all = sentences_at_stops(&course, &lesson.moment(2), slider, None).into_iter();
         all.map(|sentence| sentence.unwrap().to_string())
             .collect::<Vec<_>>()
@@ -285,7 +298,6 @@ fn no_slider_spoils_a_goal_or_an_incident() {
     assert_eq!(sliders_of(&files, incident), []);
 
     // The goal "budget" follows "rumour", and asks for `anti_entropy`.
-    let lesson = course.lesson("08-gossip").unwrap();
     let path = "08-gossip/lesson.toml";
     let tables = files[path].split("\n\n");
     let others = tables.filter(|table| !table.starts_with("[steps.slider]"));
@@ -303,6 +315,9 @@ fn no_slider_spoils_a_goal_or_an_incident() {
         let slider = format!("{id}slider = {{ param = {param:?}, values = [{value:?}] }}\n");
         assert!(manifest.contains(&id), "{step}");
         files.insert(path.into(), manifest.replace(&id, &slider));
+        let mut selection = Selection::new(files.clone(), Files::new());
+        selection.keep_only(&["08-gossip".to_owned()]).unwrap();
+        let lesson = &selection.compile().unwrap().lessons[0];
         assert_eq!(sliders_of(&files, lesson).len(), count, "{step} {param}");
     }
 }

@@ -77,7 +77,7 @@ fn a_storys_folder_passes_the_lint_and_reads_back_the_same() {
     for count in 1..=3 {
         let mut story = story();
         story.steps.truncate(count);
-        let files = story.to_folder(&base()).unwrap();
+        let files = story.to_folder(&base(), &Default::default()).unwrap();
         assert_eq!(lint(&files, None), [], "{files:#?}");
         assert_eq!(
             Story::from_folder(&files, &Course::default()),
@@ -92,7 +92,7 @@ fn a_damaged_folder_is_refused_with_the_place() {
         ("at = \"2s\"", "at = \"soon\""),
         ("answer = \"Two\"", "answer = \"Six\""),
     ] {
-        let mut files = story().to_folder(&base()).unwrap();
+        let mut files = story().to_folder(&base(), &Default::default()).unwrap();
         files
             .values_mut()
             .for_each(|text| *text = text.replace(good, bad));

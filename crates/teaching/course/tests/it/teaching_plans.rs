@@ -1,7 +1,6 @@
 //! The plans and syllabus tables of `docs/course-plans.md`, against the lessons' titles,
 //! prerequisites and times.
 
-use faultline_course::author::{Files, Selection};
 use faultline_course::{Address, Course};
 
 use crate::lessons::{course, lessons};
@@ -31,7 +30,6 @@ fn tables() -> impl Iterator<Item = &'static str> {
 
 /// The errors in a table, read from left to right and from top to bottom.
 fn table_errors(course: &Course, table: &str) -> Vec<String> {
-    let roadmap = Selection::new(lessons(), Files::new()).roadmap(course);
     let mut errors = Vec::new();
     let mut taken = Vec::new();
     let header = table.lines().next().unwrap();
@@ -59,9 +57,9 @@ fn table_errors(course: &Course, table: &str) -> Vec<String> {
                 needed += if word.ends_with('+') {
                     lesson.minutes as usize
                 } else {
-                    roadmap.main_minutes(lesson)
+                    lesson.main_minutes()
                 };
-                if word.ends_with('+') && roadmap.main_part(&lesson.slug).is_none() {
+                if word.ends_with('+') && lesson.main_part.is_none() {
                     errors.push(format!("{word} has no deeper part"));
                 }
             }
@@ -107,9 +105,7 @@ fn a_bad_plan_is_noticed() {
 
 #[test]
 fn each_plan_opens_as_a_path_with_the_lessons_of_its_table() {
-    let plans = Selection::new(lessons(), Files::new())
-        .roadmap(&course())
-        .plans;
+    let plans = course().plans;
     assert_eq!(plans.len(), 3);
     for (plan, table) in plans.iter().zip(tables()) {
         let header = table.lines().next().unwrap();

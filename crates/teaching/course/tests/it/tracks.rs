@@ -142,7 +142,7 @@ fn path(id: &str, lessons: &[&str]) -> String {
 }
 
 fn path_ids(selection: &Selection) -> Vec<String> {
-    let paths = selection.roadmap(&selection.compile().unwrap()).paths;
+    let paths = selection.compile().unwrap().paths;
     paths.into_iter().map(|path| path.id).collect()
 }
 
@@ -151,7 +151,7 @@ fn the_built_in_paths_are_short_and_include_their_prerequisites() {
     let course = course();
     let mut all = Selection::new(Files::new(), lessons());
     all.include("all").unwrap();
-    let paths = all.roadmap(&course).paths;
+    let paths = all.compile().unwrap().paths;
     assert_eq!(paths[0].lessons[0], "01-nodes");
     for (index, path) in paths.iter().enumerate() {
         // The advanced briefs continue the path before them.
@@ -173,8 +173,7 @@ fn the_built_in_paths_are_short_and_include_their_prerequisites() {
 #[test]
 fn the_two_design_paths_have_every_brief_in_order() {
     let course = course();
-    let roadmap = Selection::new(lessons(), Files::new()).roadmap(&course);
-    let paths = ["architect", "cascades"].map(|id| roadmap.path(id).unwrap().lessons.clone());
+    let paths = ["architect", "cascades"].map(|id| course.path(id).unwrap().lessons.clone());
     let briefs: Vec<_> = course
         .syllabus()
         .filter(|lesson| lesson.opening.system == "studio")

@@ -8,14 +8,6 @@ use crate::field::{Field, Place};
 use crate::file::Edits;
 use crate::problem::Problem;
 
-impl Edits {
-    /// Applies the changes to the closing questions, of which `main` belong to the lesson's main
-    /// part. Returns how many belong to it afterwards.
-    pub fn reword_questions(&self, questions: &mut Vec<Question>, main: usize) -> usize {
-        apply(self, questions, Some(main), &mut Vec::new())
-    }
-}
-
 /// Applies the changes to the closing questions. Added ones go at the end of the main part, which
 /// every student takes.
 pub(super) fn apply(
@@ -29,7 +21,10 @@ pub(super) fn apply(
         .questions
         .iter()
         .filter(|entry| entry.added && is_new(&entry.id));
-    let blank = |id| Question::new(id, String::new(), Vec::new(), 0, String::new());
+    let blank = |id| Question {
+        id,
+        ..Question::default()
+    };
     let added: Vec<_> = added.map(|entry| blank(entry.id.clone())).collect();
     let mut deeper_questions = questions.split_off(main.unwrap_or(usize::MAX).min(questions.len()));
     questions.extend(added);

@@ -64,7 +64,7 @@ pub(super) fn apply(
         unanswered: Vec::new(),
         problems,
     };
-    let first_deeper_step = original.material.main_part.map(|part| part.steps);
+    let first_deeper_step = original.material.lesson.main_part.map(|part| part.steps);
     let first_deeper_step =
         first_deeper_step.and_then(|first| (first..skipped.len()).find(|index| !skipped[*index]));
     let mut main_steps = None;
@@ -87,7 +87,7 @@ pub(super) fn apply(
 /// For each original step, whether it is left out. A skip that would leave the lesson empty, or
 /// make it begin with a chart, is refused and reported.
 fn skipped(original: &Original, edits: &Edits, problems: &mut Vec<Problem>) -> Vec<bool> {
-    let Material { lesson, sweeps, .. } = &original.material;
+    let lesson = &original.material.lesson;
     let place = |index: usize| Place::Step(lesson.steps[index].id.clone());
     let is_marked = |index| edits.entry(&place(index)).is_some_and(|entry| entry.skip);
     let mut skipped: Vec<_> = (0..lesson.steps.len()).map(is_marked).collect();
@@ -104,7 +104,7 @@ fn skipped(original: &Original, edits: &Edits, problems: &mut Vec<Problem>) -> V
             && skipped[..index].iter().all(|is_skipped| *is_skipped);
         let refusal = if is_first && next.is_none() {
             "A lesson needs at least one step."
-        } else if is_first && next.is_some_and(|next| sweeps.contains(&lesson.steps[next].id)) {
+        } else if is_first && next.is_some_and(|next| lesson.steps[next].shows_sweep) {
             "A lesson cannot begin with a chart, so one of the steps before the chart has to stay."
         } else {
             continue;
@@ -298,6 +298,11 @@ impl Builder<'_> {
         }
         if !is_task {
             texts.options(&mut step.options, &mut step.answer);
+            if entry.is_some_and(|entry| entry.options.is_some()) {
+                // An instructor's options are shown in the order in which they were typed.
+                step.shuffle = Some(false);
+                step.written_order.clear();
+            }
         } else if entry.is_some_and(|entry| entry.options.is_some()) {
             let message = "A goal or an exercise cannot ask a question. Add a step for it.";
             texts
@@ -438,7 +443,19 @@ impl Builder<'_> {
                 .copy_steps
                 .get(index + 1)
                 .map(|next| self.route(&self.copy_steps[index], next));
-            let step = &mut self.copy_steps[index].step;
+            let next = self
+                .copy_steps
+                .get(index + 1)
+                .and_then(|next| next.original_index);
+            let CopyStep {
+                step,
+                original_index,
+                ..
+            } = &mut self.copy_steps[index];
+            // Captions describe the way to the step that their author put next.
+            if next != original_index.map(|index| index + 1) {
+                step.captions.clear();
+            }
             let has_button = action.is_some() && step.options.is_empty();
             let mut action = action.unwrap_or_default();
             // A step's checks advance the reader as soon as they hold. They were written for the
@@ -472,6 +489,13 @@ impl Builder<'_> {
             // It could give away the new first step's answer, so turn it off.
             lesson.lead_in = Span::ZERO.to_string();
             lesson.lead_in_until = String::new();
+        }
+        // The count refers to the author's own sentences.
+        let is_as_written = |first: &CopyStep| {
+            first.original_index == Some(0) && !self.edits.rewords_narration(&first.step.id)
+        };
+        if !self.copy_steps.first().is_some_and(is_as_written) {
+            lesson.lead_in_sentences = 0;
         }
         let added = self
             .copy_steps

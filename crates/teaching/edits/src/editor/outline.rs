@@ -49,11 +49,13 @@ impl Editor {
         let original = &self.original.material;
         let challenges = original.goals.iter().filter(|goal| goal.is_challenge());
         let mut questions: Vec<_> = original
+            .lesson
             .questions
             .iter()
             .map(|question| &question.id)
             .collect();
         let main = original
+            .lesson
             .main_part
             .map_or(questions.len(), |part| part.questions);
         let added = self.edits.questions.iter().filter(|entry| entry.added);
@@ -104,7 +106,8 @@ impl Editor {
             title,
             is_changed: entry.is_some(),
             is_left_out: index.is_none() && entry.is_some_and(|entry| entry.skip),
-            goes_deeper: index.is_some() && index == material.main_part.map(|part| part.steps),
+            goes_deeper: index.is_some()
+                && index == material.lesson.main_part.map(|part| part.steps),
             is_orphan,
             needs_attention: problems
                 .any(|problem| problem.place == place && problem.severity != Severity::Warning),
@@ -133,7 +136,7 @@ impl Editor {
                 let id = &self.previewed_step().id;
                 1 + steps.iter().position(|step| step.id == *id)?
             }
-            _ => material.main_part.map_or(steps.len(), |part| part.steps),
+            _ => material.lesson.main_steps(),
         };
         (number > 1).then(|| (number, &steps[number - 1]))
     }

@@ -1,9 +1,8 @@
 //! A course with a folder of edits.
 
-use faultline_compiler::{
-    Selection, arrange_options, goals_of, incident_of, lead_in_sentences_of, questions_of,
-    sweeps_of,
-};
+use std::collections::BTreeSet;
+
+use faultline_compiler::{Selection, goals_of, incident_of, sweeps_of};
 
 use crate::labels::with_marked_labels;
 use crate::steps::randomly_edited;
@@ -36,25 +35,18 @@ fn a_published_lesson_is_what_the_editor_previewed() {
     let selection = Selection::new(files, Default::default());
     let course = selection.compile().unwrap();
     let files = selection.files();
-    let roadmap = selection.roadmap(&course);
     for (lesson, editor) in course.lessons.iter().zip(&editors) {
         let expected = &editor.edited().material;
         let context = editor.edits().to_text();
-        assert!(*lesson == expected.lesson, "{context}");
+        assert!(*lesson == editor.edited().annotated_lesson(), "{context}");
         let goals = goals_of(files, lesson);
         assert_eq!(goals.len(), expected.goals.len(), "{context}");
         assert!(goals == expected.goals, "{context}");
-        assert_eq!(questions_of(files, lesson), expected.questions, "{context}");
-        let sweeps: Vec<_> = sweeps_of(files, lesson)
-            .into_iter()
-            .map(|sweep| sweep.step)
-            .collect();
-        assert_eq!(sweeps, expected.sweeps, "{context}");
-        assert_eq!(
-            roadmap.main_part(&lesson.slug),
-            expected.main_part,
-            "{context}"
-        );
+        let sweeps = sweeps_of(files, lesson).into_iter();
+        let sweeps: BTreeSet<_> = sweeps.map(|sweep| sweep.step).collect();
+        let charted = lesson.steps.iter().filter(|step| step.shows_sweep);
+        let charted: BTreeSet<_> = charted.map(|step| step.id.clone()).collect();
+        assert_eq!(sweeps, charted, "{context}");
         assert!(incident_of(files, lesson) == expected.incident, "{context}");
     }
 }
@@ -64,11 +56,12 @@ fn options_keep_the_instructors_order_and_a_reworded_opening_waits_for_its_pictu
     let selection = course(&[(PATH, &sample()), ("edits/README.md", "Edits go here.")]);
     assert_eq!(selection.lint(&|_| true, None), []);
     let mut lesson = selection.compile().unwrap().lessons.remove(0);
-    arrange_options(selection.files(), &mut lesson);
+    lesson.arrange_options();
     assert_eq!(lesson.steps[0].options, ["Knoten 3", "Knoten 2"]);
-    assert_eq!(lead_in_sentences_of(selection.files(), &lesson), 0);
+    assert_eq!(lesson.lead_in_sentences, 0);
     assert_eq!(
-        questions_of(selection.files(), &lesson)
+        lesson
+            .questions
             .iter()
             .filter(|question| question.id == "added-3c4d")
             .count(),

@@ -89,7 +89,7 @@ fn assert_sound(before: &Material, after: &Material, context: &str) {
             is_last || !step.options.is_empty(),
             "{context}"
         );
-        let ends_part = is_last || after.main_part.is_some_and(|part| part.steps == index + 1);
+        let ends_part = is_last || new.main_part.is_some_and(|part| part.steps == index + 1);
         assert!(!(ends_part && is_task(index)), "{context}");
     }
     let revealed = |material: &Material| {
@@ -107,7 +107,18 @@ fn assert_sound(before: &Material, after: &Material, context: &str) {
             .all(|goal| goal.is_challenge() || has_place(&goal.id)),
         "{context}"
     );
-    assert!(after.sweeps.iter().all(has_place), "{context}");
+    for pair in new.steps.windows(2) {
+        let mut written = old.steps.windows(2);
+        let written =
+            written.find(|written| written[0].id == pair[0].id && written[1].id == pair[1].id);
+        let captions = written.map_or(&[][..], |written| &written[0].captions);
+        assert_eq!(pair[0].captions, captions, "{context}");
+    }
+    let mut charted = new.steps.iter().filter(|step| step.shows_sweep);
+    assert!(
+        charted.all(|step| ids(old).contains(&&*step.id)),
+        "{context}"
+    );
 }
 
 #[test]
@@ -175,7 +186,7 @@ fn any_one_step_can_be_skipped_unless_the_lesson_would_begin_with_a_chart() {
             let entry = format!("[[steps]]\nid = '{}'\nskip = true", step.id);
             let after = edited(&before.lesson.slug, &entry);
             let slug = &before.lesson.slug;
-            let is_before_chart = index == 0 && before.sweeps.contains(&before.lesson.steps[1].id);
+            let is_before_chart = index == 0 && before.lesson.steps[1].shows_sweep;
             let is_kept = ids(&after.material.lesson).contains(&&*step.id);
             assert_eq!(is_kept, is_before_chart, "{slug}: {entry}");
             assert_sound(before, &after.material, &format!("{slug}: {entry}"));

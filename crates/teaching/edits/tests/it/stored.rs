@@ -62,7 +62,7 @@ fn the_copies_of_release_0_6_0_keep_every_text() {
         let edited = original(slug).apply(&edits);
         assert_eq!(edited.errors().count(), 0, "{}", messages(&edited));
         let has_id = |material: &Material, id: &str| {
-            let mut questions = material.questions.iter();
+            let mut questions = material.lesson.questions.iter();
             ids(&material.lesson).contains(&id) || questions.any(|question| question.id == id)
         };
         assert!(has_id(&edited.material, added), "{slug}");

@@ -178,10 +178,10 @@ fn bold_that_is_not_closed_gets_a_warning() {
 
 #[test]
 fn a_closing_question_with_other_answers_has_results_of_its_own() {
-    let id = &crate::original("09-bully").material().questions[0].id;
+    let id = &crate::original("09-bully").material().lesson.questions[0].id;
     let id_after = |change: &str| {
         let edited = edited("09-bully", &format!("[[questions]]\nid = '{id}'\n{change}"));
-        edited.material.questions[0].id.clone()
+        edited.material.lesson.questions[0].id.clone()
     };
     assert_eq!(id_after("ask = 'In other words?'"), *id);
     assert_ne!(id_after("options = ['Ja', 'Nein']\nanswer = 'A'"), *id);

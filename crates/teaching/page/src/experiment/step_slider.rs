@@ -6,7 +6,7 @@
 
 use std::cell::RefCell;
 
-use faultline_curriculum::slider::StepSlider;
+use faultline_curriculum::slider::Slider;
 use faultline_experiments::StepWording;
 use faultline_run::{Panes, Run, with_overrides};
 use faultline_sim::Time;
@@ -101,15 +101,16 @@ impl LessonState {
         })
     }
 
-    fn offered_slider(&self) -> Option<&StepSlider> {
+    fn offered_slider(&self) -> Option<&Slider> {
         let session = self.session();
-        let mut sliders = self.content.extras().sliders.iter();
-        let slider = sliders.find(|slider| slider.step == session.step_id())?;
-        let step = session.current_step()?;
+        let step = session
+            .current_step()
+            .filter(|step| step.id == session.step_id())?;
+        let slider = step.slider.as_ref()?;
         let is_task = !step.options.is_empty() || step.by_code || self.content.has_goal(&step.id);
         let is_stage_busy = self.activity.has_stage()
             || self.content.is_incident()
-            || self.content.has_sweep(&step.id)
+            || step.shows_sweep
             || self.content.placement() == Placement::Guest
             || self.walkthrough.is_playing()
             || self.walkthrough.shown_vote(session).is_some()

@@ -2,7 +2,7 @@
 
 use faultline_curriculum::Lesson;
 use faultline_curriculum::outline::Outline;
-use faultline_curriculum::roadmap::Path;
+use faultline_curriculum::path::Path;
 
 use super::Journey;
 
@@ -126,7 +126,7 @@ impl Journey<'_> {
     pub fn next_path(&self, outline: &Outline) -> Option<(&'static Path, &'static Lesson)> {
         let finished = self.path().filter(|path| self.has_finished(path))?;
         let track = &self.course.lesson(finished.lessons.last()?)?.track;
-        let paths = self.roadmap.paths.iter();
+        let paths = self.course.paths.iter();
         paths
             .filter(|path| !self.has_finished(path))
             .filter_map(|path| Some((path, self.next_on(path)?)))

@@ -2,9 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::Lesson;
-
-use crate::opening::Extras;
+use faultline_curriculum::{Annotations, Lesson, MainPart};
 
 /// Where the page is, which decides what it may do.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -22,7 +20,6 @@ pub enum Placement {
 /// A lesson, story or playground, with what belongs to it.
 pub struct Content {
     lesson: Rc<Lesson>,
-    extras: Extras,
     is_in_course: bool,
     next_lesson: Option<&'static str>,
     placement: Placement,
@@ -32,21 +29,12 @@ pub struct Content {
 impl Content {
     pub(crate) fn new(
         lesson: Rc<Lesson>,
-        mut extras: Extras,
         is_in_course: bool,
         next_lesson: Option<&'static str>,
         placement: Placement,
     ) -> Self {
-        if placement == Placement::Embedded {
-            // An embedded stage has no room for a goal or for the recap that ends the main part, so
-            // treat the lesson as one undivided series of steps.
-            extras.goals.clear();
-            extras.diagnosis = None;
-            extras.main_part = None;
-        }
         Self {
             lesson,
-            extras,
             is_in_course,
             next_lesson,
             placement,
@@ -58,9 +46,8 @@ impl Content {
         &self.lesson
     }
 
-    pub(crate) fn reword(&mut self, lesson: Rc<Lesson>, extras: Extras) {
+    pub(crate) fn reword(&mut self, lesson: Rc<Lesson>) {
         self.lesson = lesson;
-        self.extras = extras;
         self.is_preview = true;
     }
 
@@ -69,33 +56,54 @@ impl Content {
     }
 
     pub(crate) fn is_unannounced(&self, step: &str) -> bool {
-        let annotations = self.extras.annotations.as_ref();
-        annotations.is_some_and(|annotations| annotations.is_unannounced(step))
+        self.annotations()
+            .is_some_and(|annotations| annotations.is_unannounced(step))
     }
 
     pub(crate) fn adds_question(&self, step: &str) -> bool {
-        let annotations = self.extras.annotations.as_ref();
-        annotations.is_some_and(|annotations| annotations.adds_question(step))
+        self.annotations()
+            .is_some_and(|annotations| annotations.adds_question(step))
     }
 
     /// If the lesson is an edited copy, the code of its link.
     pub fn copy(&self) -> Option<&str> {
-        self.extras.copy.as_deref()
+        self.annotations()?.copy.as_deref()
     }
 
     pub(crate) fn is_reworded(&self, step: &str) -> bool {
-        let annotations = self.extras.annotations.as_ref();
-        annotations.is_some_and(|annotations| annotations.rewords(step))
+        self.annotations()
+            .is_some_and(|annotations| annotations.rewords(step))
     }
 
     /// The language of a step's text, if it is not English.
     pub fn lang_of(&self, step: &str) -> Option<&str> {
-        self.extras.annotations.as_ref()?.lang_of(step)
+        self.annotations()?.lang_of(step)
     }
 
-    /// Its goals, closing questions and sweeps.
-    pub fn extras(&self) -> &Extras {
-        &self.extras
+    /// How it differs from its original, if it has been edited.
+    pub fn annotations(&self) -> Option<&Annotations> {
+        self.lesson.annotations.as_ref()
+    }
+
+    /// The lesson, unless it is embedded. An embedded stage has no room for a goal or for the recap
+    /// that ends the main part, so it shows one undivided series of steps.
+    fn unless_embedded(&self) -> Option<&Lesson> {
+        (self.placement != Placement::Embedded).then_some(&*self.lesson)
+    }
+
+    /// The ids of the goals that can be played here.
+    pub fn goal_ids(&self) -> &[String] {
+        self.unless_embedded()
+            .map_or(&[], |lesson| &lesson.goal_ids)
+    }
+
+    /// If it is played as an incident, the id of the step in which the cause is named.
+    pub fn diagnosis(&self) -> Option<&String> {
+        self.unless_embedded()?.diagnosis.as_ref()
+    }
+
+    pub(crate) fn main_part(&self) -> Option<MainPart> {
+        self.unless_embedded()?.main_part
     }
 
     /// Where it is shown.
@@ -136,7 +144,7 @@ impl Content {
 
     /// The index of the first step of its "Go deeper" part.
     pub fn deeper_start(&self) -> Option<usize> {
-        self.extras.main_part.map(|part| part.steps)
+        self.main_part().map(|part| part.steps)
     }
 
     /// The number of steps shown to a reader at this step. The optional ones count once they begin.
@@ -166,7 +174,7 @@ impl Content {
 
     /// The name of the page that follows the last step.
     pub fn ending(&self) -> &'static str {
-        if self.extras.questions.is_empty() {
+        if self.lesson.questions.is_empty() {
             "Recap"
         } else {
             "Check yourself"
@@ -175,25 +183,25 @@ impl Content {
 
     /// Whether it has a goal of this id.
     pub fn has_goal(&self, id: &str) -> bool {
-        self.extras.goals.iter().any(|goal| goal == id)
+        self.goal_ids().iter().any(|goal| goal == id)
     }
 
     pub(crate) fn is_incident(&self) -> bool {
-        self.extras.diagnosis.is_some()
+        self.diagnosis().is_some()
     }
 
     /// Whether an incident has its diagnosis step. An edited copy may skip that step, and then has
     /// no cause to keep secret.
     pub(crate) fn has_diagnosis_step(&self) -> bool {
-        (self.extras.diagnosis.as_ref()).is_some_and(|id| self.has_goal(id))
+        self.diagnosis().is_some_and(|id| self.has_goal(id))
     }
 
     pub(crate) fn may_have_brief(&self) -> bool {
-        self.lesson.opening.system == "studio" && !self.extras.goals.is_empty()
+        self.lesson.opening.system == "studio" && !self.goal_ids().is_empty()
     }
 
     pub(crate) fn has_sweep(&self, step: &str) -> bool {
-        self.extras.sweeps.iter().any(|id| id == step)
+        (self.lesson.steps.iter()).any(|known| known.id == step && known.shows_sweep)
     }
 
     pub(crate) fn next_lesson(&self) -> Option<&'static str> {

@@ -1,6 +1,6 @@
 //! The end of a lesson's main part, and the way from there into its optional steps.
 
-use faultline_curriculum::roadmap::MainPart;
+use faultline_curriculum::MainPart;
 use faultline_session::Session;
 
 use crate::{Control, Effect, LessonState};
@@ -13,7 +13,7 @@ impl LessonState {
 
     /// The main part, if the current step closes it.
     pub fn ended_part(&self) -> Option<MainPart> {
-        let main_part = self.content.extras().main_part;
+        let main_part = self.content.main_part();
         main_part.filter(|_| self.offers_deeper())
     }
 

@@ -91,7 +91,7 @@ impl LessonState {
         } else {
             self.ending.recap_page = RecapPage::default();
         }
-        let has_questions = !self.content.extras().questions.is_empty();
+        let has_questions = !self.lesson().questions.is_empty();
         if self.shows_ending() && has_questions && self.ending.request() {
             self.emit(Effect::LoadQuestions);
         }

@@ -19,7 +19,7 @@ impl LessonState {
     /// withheld.
     pub(crate) fn opening_text(&self) -> Option<OpeningText> {
         self.lead_in_stop()?;
-        OpeningText::of(self.lesson(), self.content.extras().lead_in_sentences)
+        OpeningText::of(self.lesson())
     }
 
     /// Where an unfinished lead-in stops next.

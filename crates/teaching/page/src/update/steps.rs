@@ -283,7 +283,11 @@ impl LessonState {
         self.mark_closing_step();
         let steps = self.lesson().steps.iter().map(|step| &step.id);
         let done = steps.filter(|id| self.session().is_done(id));
-        let skipped = self.content.extras().skipped.iter();
+        let skipped = self
+            .content
+            .annotations()
+            .into_iter()
+            .flat_map(|edited| &edited.skipped);
         let skipped = skipped.filter(|(_, before)| self.session().is_done(before));
         let progress = LessonProgress {
             done: done.chain(skipped.map(|(id, _)| id)).cloned().collect(),

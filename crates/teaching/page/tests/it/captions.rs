@@ -1,6 +1,5 @@
 //! Captions while a step plays, the system beside its chart, and the scales of compared charts.
 
-use faultline_course::author::captions_of;
 use faultline_course::author::screens::{self, SCREENS};
 use faultline_course::{Lesson, plain};
 use faultline_edits::{Editor, Edits, Field, Place};
@@ -15,7 +14,7 @@ use faultline_view::comparison::share_heights;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::{View, legibility};
 
-use crate::support::{COURSE, FILES, Tab, assert_says, original};
+use crate::support::{COURSE, Tab, assert_says, original};
 
 const KEY_LESSONS: [u32; 9] = [1, 2, 3, 4, 5, 6, 8, 9, 10];
 const STORM: &str = "#/10-breaker?step=storm";
@@ -72,14 +71,13 @@ fn watch(tab: &mut Tab) -> (Vec<DisplayedText>, Vec<String>) {
 #[test]
 fn every_playing_step_of_a_key_lesson_has_captions_of_its_own() {
     for lesson in key_lessons() {
-        let authored = captions_of(&FILES, lesson);
         for step in &lesson.steps {
             let plays = step
                 .action
                 .play
                 .parse()
                 .is_ok_and(|span: Span| span > Span::ZERO);
-            let has_captions = authored.iter().any(|authored| authored.step == step.id);
+            let has_captions = !step.captions.is_empty();
             assert_eq!(plays, has_captions, "{} {}", lesson.slug, step.id);
         }
     }
@@ -88,14 +86,11 @@ fn every_playing_step_of_a_key_lesson_has_captions_of_its_own() {
 #[test]
 fn each_caption_waits_for_its_moment_stays_to_be_read_and_is_heard_once() {
     let lesson = COURSE.lesson("10-breaker").unwrap();
-    let mut authored = captions_of(&FILES, lesson).into_iter();
-    let captions = authored
-        .find(|authored| authored.step == "storm")
-        .unwrap()
-        .captions;
+    let storm = lesson.steps.iter().find(|step| step.id == "storm");
+    let captions = &storm.unwrap().captions;
     let (seen, announced) = watch(start(&mut Tab::open(STORM)));
     assert_eq!(seen.len(), captions.len(), "{seen:#?}");
-    for (index, (seen, caption)) in seen.iter().zip(&captions).enumerate() {
+    for (index, (seen, caption)) in seen.iter().zip(captions).enumerate() {
         assert_eq!(seen.words, caption.words);
         assert!(index == 0 || seen.since == caption.at, "{seen:?}");
         assert!(
@@ -138,13 +133,10 @@ fn a_caption_follows_the_cursor_and_goes_with_its_step_or_its_run() {
 fn a_step_without_captions_shows_events_of_its_run_once_they_have_happened() {
     let mut checked = 0;
     for lesson in COURSE.lessons.iter().filter(|lesson| lesson.code.is_none()) {
-        let authored = captions_of(&FILES, lesson);
         for pair in lesson.steps.windows(2) {
             let step = &pair[0];
             let answer = pair[1].right();
-            if step.action.play.is_empty()
-                || authored.iter().any(|authored| authored.step == step.id)
-            {
+            if step.action.play.is_empty() || !step.captions.is_empty() {
                 continue;
             }
             let mut tab = Tab::open(&format!("#/{}?step={}", lesson.slug, step.id));

@@ -12,7 +12,7 @@ use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_storage::results::Results;
 
 use crate::journey::journey;
-use crate::support::{BULLY, COURSE, FILES, ROADMAP, Tab};
+use crate::support::{BULLY, COURSE, FILES, Tab};
 
 static OUTLINE: LazyLock<Outline> =
     LazyLock::new(|| Selection::new(FILES.clone(), Files::new()).outline(&COURSE));
@@ -23,7 +23,7 @@ fn end_of<'a>(slug: &str, progress: &'a Progress, results: &str) -> Completion<'
         journey: journey(progress, "key-ideas"),
         lesson: COURSE.lesson(slug).unwrap(),
         outline: OUTLINE.lesson(slug).unwrap(),
-        main_part: ROADMAP.main_part(slug),
+        main_part: COURSE.lesson(slug).unwrap().main_part,
         results: Results::parse(results).unwrap(),
         corrected: &[],
     }
@@ -33,7 +33,7 @@ fn having_finished(slugs: &[impl AsRef<str>]) -> Progress {
     let mut progress = Progress::default();
     for slug in slugs {
         let lesson = COURSE.lesson(slug.as_ref()).unwrap();
-        let steps = &lesson.steps[..ROADMAP.main_steps(lesson)];
+        let steps = &lesson.steps[..lesson.main_steps()];
         let done = LessonProgress {
             done: steps.iter().map(|step| step.id.clone()).collect(),
             ..LessonProgress::default()
@@ -165,14 +165,14 @@ fn the_last_lesson_of_a_path_leads_back_to_one_that_was_left_out() {
     let progress = having_finished(&["01-nodes", "10-breaker"]);
     let end = end_of("10-breaker", &progress, "");
     assert_eq!(end.heading(), "Lesson complete");
-    let next = end.journey.unfinished_after(&ROADMAP.paths[0], end.lesson);
+    let next = end.journey.unfinished_after(&COURSE.paths[0], end.lesson);
     assert_eq!(next.unwrap().slug, "02-scaling");
     assert!(end.journey.next_path(&OUTLINE).is_none());
 }
 
 #[test]
 fn a_finished_path_leads_to_another_and_so_does_the_home_page() {
-    let progress = having_finished(&ROADMAP.paths[0].lessons);
+    let progress = having_finished(&COURSE.paths[0].lessons);
     let end = end_of("05-sharding", &progress, "");
     assert_eq!(end.heading(), "Path complete");
     let (path, lesson) = end.journey.next_path(&OUTLINE).unwrap();
@@ -186,18 +186,14 @@ fn a_finished_path_leads_to_another_and_so_does_the_home_page() {
 
 #[test]
 fn the_first_briefs_lead_to_the_advanced_ones() {
-    let progress = having_finished(&ROADMAP.path("architect").unwrap().lessons);
+    let progress = having_finished(&COURSE.path("architect").unwrap().lessons);
     let (path, lesson) = journey(&progress, "architect").next_path(&OUTLINE).unwrap();
     assert_eq!((&*path.id, lesson.number), ("cascades", 95));
 }
 
 #[test]
 fn a_learner_is_on_a_teaching_plan_only_by_choice() {
-    let lessons: Vec<_> = ROADMAP
-        .paths
-        .iter()
-        .flat_map(|path| &path.lessons)
-        .collect();
+    let lessons: Vec<_> = COURSE.paths.iter().flat_map(|path| &path.lessons).collect();
     let progress = having_finished(&lessons);
     assert!(journey(&progress, "on-call").next_path(&OUTLINE).is_none());
 
@@ -237,7 +233,7 @@ fn a_finished_lesson_leads_on_to_the_next_unfinished_one() {
 #[test]
 fn the_home_page_and_the_end_of_every_lesson_agree_on_every_path() {
     let slug_of = |lesson: Option<&'static Lesson>| lesson.map(|lesson| &lesson.slug);
-    let paths = ROADMAP.paths.iter().chain(&ROADMAP.plans);
+    let paths = COURSE.paths.iter().chain(&COURSE.plans);
     let choices: Vec<_> = paths.map(|path| &*path.id).chain(["", "all"]).collect();
     let all: Vec<_> = COURSE.syllabus().map(|lesson| &lesson.slug).collect();
     for (index, lesson) in COURSE.syllabus().enumerate() {

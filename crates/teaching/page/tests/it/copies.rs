@@ -10,7 +10,7 @@ use faultline_page::preview::{Aspect, PreviewRequest, Unmarked};
 use faultline_page::{Effect, Message};
 use faultline_reader::handout::edited_worksheet;
 
-use crate::support::{BULLY, COURSE, ROADMAP, Tab, assert_says, copy_of, original, pinned};
+use crate::support::{BULLY, COURSE, Tab, assert_says, copy_of, original, pinned};
 
 fn sample() -> Edits {
     Edits::from_text(&pinned("v9/09-bully.edits.toml")).unwrap()
@@ -51,13 +51,17 @@ fn a_copy_leaves_the_original_and_its_predictions_alone() {
 
 #[test]
 fn a_copy_keeps_the_sliders_of_the_steps_that_it_keeps() {
-    let mut sliders = copy_of(&Edits::of("05-sharding")).extras.sliders;
-    assert_eq!(sliders.remove(0).step, "joined");
+    let sliders_of = |edits: &Edits| {
+        let steps = copy_of(edits).lesson.steps.into_iter();
+        Vec::from_iter(steps.filter_map(|step| Some((step.id, step.slider?))))
+    };
+    let mut sliders = sliders_of(&Edits::of("05-sharding"));
+    assert_eq!(sliders.remove(0).0, "joined");
     assert_ne!(sliders, []);
     let mut editor = Editor::new(&original("05-sharding"), Edits::of("05-sharding"));
     editor.follow("joined");
     editor.toggle_skip();
-    assert_eq!(copy_of(editor.edits()).extras.sliders, sliders);
+    assert_eq!(sliders_of(editor.edits()), sliders);
 }
 
 #[test]
@@ -71,7 +75,6 @@ fn a_copy_that_skips_the_closing_steps_still_finishes_its_lesson() {
     tab.go_on();
     let journey = Journey {
         course: &COURSE,
-        roadmap: &ROADMAP,
         progress: &tab.device.progress.borrow(),
         bookmarks: String::new(),
         choice: String::new(),
@@ -88,8 +91,7 @@ fn preview(tab: &mut Tab, editor: &Editor, aspect: Aspect) {
         aspect,
         is_projected: false,
     };
-    tab.state
-        .preview(Rc::new(copy.lesson), copy.extras, &request);
+    tab.state.preview(Rc::new(copy.lesson), &request);
 }
 
 #[test]
@@ -235,7 +237,7 @@ fn a_copys_worksheet_shows_no_more_than_its_first_step_and_leads_to_the_copy() {
     let sheet = |step: &str| {
         let tab = Tab::open(&address(&edits, step));
         let lesson = tab.state.lesson();
-        let goals = &tab.state.content().extras().goals;
+        let goals = &tab.state.lesson().goal_ids;
         edited_worksheet(
             lesson,
             tab.session(),

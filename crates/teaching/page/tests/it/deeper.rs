@@ -4,7 +4,7 @@ use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
 use faultline_page::state::{Modal, Slide};
 
-use crate::support::{COURSE, FILES, ROADMAP, Tab, assert_says};
+use crate::support::{COURSE, FILES, Tab, assert_says};
 
 const CLOSING: &str = "#/09-bully?step=same-silence";
 
@@ -64,7 +64,7 @@ fn a_remote_leads_through_both_parts_and_asks_each_question_after_its_own() {
 fn the_last_button_promises_questions_only_if_the_room_has_some_left() {
     for (slug, expected) in [("05-sharding", "Recap"), ("09-bully", "Check yourself")] {
         let lesson = COURSE.lesson(slug).unwrap();
-        let closing = &lesson.steps[ROADMAP.main_steps(lesson) - 1].id;
+        let closing = &lesson.steps[lesson.main_steps() - 1].id;
         let mut tab = Tab::present(&format!("#/{slug}?step={closing}"));
         assert_eq!(tab.button(), "Check yourself");
         tab.press("PageDown").rest().send(Press::End);
@@ -81,7 +81,7 @@ fn a_recap_says_which_points_come_from_the_optional_steps() {
     for lesson in &COURSE.lessons {
         let slug = &*lesson.slug;
         let is_marked = FILES[&format!("{slug}/lesson.md")].contains("**Going deeper:**");
-        let goes_deeper = ROADMAP.main_steps(lesson) < lesson.steps.len();
+        let goes_deeper = lesson.main_steps() < lesson.steps.len();
         assert_eq!(
             is_marked,
             goes_deeper && !unmarked.contains(&slug),

@@ -6,12 +6,11 @@ use faultline_page::intent::Intent;
 use faultline_page::journey::Journey;
 use faultline_storage::progress::Progress;
 
-use crate::support::{BULLY, COURSE, ROADMAP, Tab, pinned};
+use crate::support::{BULLY, COURSE, Tab, pinned};
 
 pub fn journey<'a>(progress: &'a Progress, choice: &str) -> Journey<'a> {
     Journey {
         course: &COURSE,
-        roadmap: &ROADMAP,
         progress,
         bookmarks: String::new(),
         choice: choice.to_owned(),
@@ -121,7 +120,7 @@ fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
             .filter_map(|word| word.split('=').next())
             .collect();
         let lesson = lesson(words[0]);
-        let main = &lesson.steps[..ROADMAP.main_steps(lesson)];
+        let main = &lesson.steps[..lesson.main_steps()];
         for count in 2..=words.len() {
             let (done, left) = words.split_at(count);
             let progress = Progress::parse(&done.join(" ")).unwrap();

@@ -1,10 +1,9 @@
 //! The closing questions and progress at the end of a lesson.
 
-use faultline_course::author::questions_of;
 use faultline_page::journey::Journey;
 use faultline_page::state::Slide;
 
-use crate::support::{COURSE, FILES, ROADMAP, Tab};
+use crate::support::{COURSE, Tab};
 
 #[test]
 fn a_debrief_leads_to_the_closing_questions() {
@@ -18,7 +17,6 @@ fn the_last_steps_of_its_main_part_finish_a_lesson() {
     let is_finished = |tab: &Tab| {
         let journey = Journey {
             course: &COURSE,
-            roadmap: &ROADMAP,
             progress: &tab.device.progress.borrow(),
             bookmarks: String::new(),
             choice: String::new(),
@@ -35,7 +33,7 @@ fn the_last_steps_of_its_main_part_finish_a_lesson() {
 #[test]
 fn a_room_is_shown_the_answers_by_which_a_learner_is_marked() {
     let mut tab = Tab::present("#/09-bully?step=patience");
-    let questions = questions_of(&FILES, COURSE.lesson("09-bully").unwrap());
+    let questions = &COURSE.lesson("09-bully").unwrap().questions;
     assert_eq!(questions.len(), 3);
     for question in questions {
         let slide = tab.press("PageDown").rest().press("PageDown").state.slide();

@@ -1,11 +1,10 @@
 //! The two tries at a closing question, and which questions are asked.
 
-use faultline_course::author::questions_of;
 use faultline_curriculum::question::Question;
 use faultline_page::quiz::{Tries, Verdict, due, reordered, reordered_keeping_last};
 use faultline_storage::results::Results;
 
-use crate::support::{COURSE, FILES};
+use crate::support::COURSE;
 
 /// A question whose third option is right.
 fn question() -> Question {
@@ -63,7 +62,7 @@ fn questions_are_not_repeated_once_they_are_right_or_their_part_is_over() {
 #[test]
 fn a_review_reorders_every_question_and_keeps_its_answer() {
     for lesson in &COURSE.lessons {
-        for question in questions_of(&FILES, lesson) {
+        for question in &lesson.questions {
             for turn in 0..3 {
                 let again = reordered(&question, turn);
                 assert_ne!(again.options, question.options, "{}", lesson.slug);

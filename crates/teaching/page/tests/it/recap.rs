@@ -9,13 +9,17 @@ use faultline_page::recap::{adds_to, points, takeaways, terms};
 use faultline_page::state::Modal;
 use faultline_page::{Control, Effect, Message};
 
-use crate::support::{COURSE, ROADMAP, Tab, assert_says, opening};
+use crate::support::{COURSE, Tab, assert_says, opening};
 
 #[test]
 fn the_main_parts_recap_omits_exactly_the_text_after_each_marker() {
     let text = |blocks: &[Block]| Vec::from_iter(blocks.iter().map(Block::plain)).join("\n");
-    for (slug, main_part) in &ROADMAP.main_parts {
-        let lesson = COURSE.lesson(slug).unwrap();
+    for lesson in COURSE
+        .lessons
+        .iter()
+        .filter(|lesson| lesson.main_part.is_some())
+    {
+        let slug = &lesson.slug;
         assert_eq!(points(lesson, None), lesson.remember, "{slug}");
         let full_recap = text(&lesson.remember);
         let expected: Vec<_> = full_recap
@@ -23,7 +27,7 @@ fn the_main_parts_recap_omits_exactly_the_text_after_each_marker() {
             .filter_map(|line| line.split("Going deeper:").next())
             .filter(|line| !line.is_empty())
             .collect();
-        let first = text(&points(lesson, Some(*main_part)));
+        let first = text(&points(lesson, lesson.main_part));
         assert_eq!(first, expected.join("\n"), "{slug}");
     }
 }
@@ -32,7 +36,7 @@ fn the_main_parts_recap_omits_exactly_the_text_after_each_marker() {
 fn the_main_parts_recap_omits_terms_of_the_optional_steps() {
     let lesson = COURSE.lesson("10-breaker").unwrap();
     let has = |part, name: &str| terms(lesson, part).iter().any(|term| term.name == name);
-    let main_part = ROADMAP.main_part(&lesson.slug);
+    let main_part = lesson.main_part;
     assert!(has(main_part, "circuit breaker"));
     assert!(!has(main_part, "load shedding"));
     assert!(has(None, "load shedding"));
@@ -57,7 +61,7 @@ fn the_speaker_reads_the_same_recap_as_the_room() {
 #[test]
 fn every_lesson_has_three_takeaways_in_whole_sentences_from_its_main_part() {
     for lesson in &COURSE.lessons {
-        let recap = points(lesson, ROADMAP.main_part(&lesson.slug));
+        let recap = points(lesson, lesson.main_part);
         let recap = Vec::from_iter(recap.iter().map(Block::plain)).join("\n");
         let takeaways = takeaways(lesson);
         assert_eq!(takeaways.len(), 3, "{}", lesson.slug);

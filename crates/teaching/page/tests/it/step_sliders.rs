@@ -37,7 +37,7 @@ fn every_stop_of_every_slider_agrees_with_the_trace_and_the_stage() {
     assert!(!sliders.is_empty());
     let faults = sliders
         .iter()
-        .flat_map(|(lesson, slider)| stops::faults_at_stops(lesson, slider));
+        .flat_map(|(address, slider)| stops::faults_at_stops(address, slider));
     let faults: Vec<_> = faults.collect();
     assert!(faults.is_empty(), "\n{}", faults.join("\n"));
 }

@@ -10,7 +10,7 @@ fn goals_have_their_titles_and_a_question_says_when_the_picture_is_of_another_ru
     const WARNING: &str = "not the run in the picture";
     let tab = Tab::just_opened(BULLY);
     let lesson = tab.state.lesson();
-    let goals = &tab.state.content().extras().goals;
+    let goals = &lesson.goal_ids;
     let sheet = worksheet_with_goals(lesson, tab.session(), "", goals);
     let section = |id: &str| {
         let index = lesson.steps.iter().position(|step| step.id == id).unwrap();

@@ -86,8 +86,9 @@ impl Walkthrough {
     pub fn saved_vote(&self, session: &Session) -> Option<String> {
         let (vote, _) = self.shown_vote(session)?;
         let mut text = saved_vote_prefix(session, vote.step)?;
+        let step = session.lesson()?.steps.get(vote.step)?;
         for index in 0..vote.choices.len() {
-            let (_, hands) = vote.choices.get(self.order.shown(vote.step, index))?;
+            let (_, hands) = vote.choices.get(step.shown_position(index))?;
             text += &format!("{hands} ");
         }
         Some(text)
@@ -104,11 +105,12 @@ impl Walkthrough {
             ))
         };
         let (step, hands) = hands_of(index).or_else(|| hands_of(index.checked_sub(1)?))?;
+        let asked = &session.lesson()?.steps[step];
         let choice = |(position, words): (usize, &String)| {
-            let hands = hands.split(' ').nth(self.order.written(step, position))?;
+            let hands = hands.split(' ').nth(asked.written_index(position))?;
             Some((words.clone(), hands.parse().ok()?))
         };
-        let options = session.lesson()?.steps[step].options.iter().enumerate();
+        let options = asked.options.iter().enumerate();
         let choices = options.map(choice).collect::<Option<_>>()?;
         self.vote = Some(Vote { step, choices });
         self.played = (step < index).then_some(step);

@@ -43,7 +43,7 @@ fn terms(lesson: &Lesson) -> String {
 
 fn quiz(article: &Article) -> String {
     let mut html = String::new();
-    for (question, number) in article.questions.iter().zip(1..) {
+    for (question, number) in article.lesson.questions.iter().zip(1..) {
         let prediction = Prediction {
             ask: sentences::of(&format!("{number}. {}", question.ask)),
             options: question.options.clone(),

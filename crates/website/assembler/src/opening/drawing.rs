@@ -35,7 +35,7 @@ pub fn shown(
     size: Size,
     is_leading_in: bool,
 ) -> Shown {
-    if opening.is_incident || !view.has_results() {
+    if opening.lesson.diagnosis.is_some() || !view.has_results() {
         return Shown::Mechanism;
     }
     let staging = session.staging();
@@ -49,7 +49,7 @@ pub fn shown(
 /// an outage, so the controls and network cuts, which could give its cause away, are hidden.
 pub fn focus(opening: &Opening, session: &Session) -> Focus {
     let mut focus = session.focus();
-    if opening.is_incident {
+    if opening.lesson.diagnosis.is_some() {
         focus.hidden.extend([CONTROLS, "cuts"].map(String::from));
     } else {
         focus.hint = "Click a node or message. Drag to partition the network.";

@@ -27,7 +27,7 @@ pub fn of(
     let lesson = &opening.lesson;
     let views = views(session);
     let step = lesson.steps.first()?;
-    if lesson.is_coding_step(0) || opening.shows_sweep || opening.step_count < 2 {
+    if lesson.is_coding_step(0) || step.shows_sweep || lesson.main_steps() < 2 {
         return None;
     }
     let question = match &*lesson.subtitle {
@@ -41,7 +41,7 @@ pub fn of(
     };
     let reserved = session.lead_in().map(|_| html::unbroken(reserved));
     let say = html::sentence(step);
-    let interim = OpeningText::of(lesson, opening.lead_in_sentences)
+    let interim = OpeningText::of(lesson)
         .filter(|_| is_leading_in)
         .map(|text| {
             if text.set_up.is_empty() {
@@ -77,8 +77,8 @@ pub fn of(
         "button": escaped(&step.action.label),
         "answers": Value::from_iter(step.options.iter().map(|option| escaped(option))),
         "slider": opening.slider.as_deref().map(escaped),
-        "stepCount": opening.step_count,
-        "isIncident": opening.is_incident,
+        "stepCount": lesson.main_steps(),
+        "isIncident": lesson.diagnosis.is_some(),
         "hasResults": views[0].has_results(),
         "program": program(lesson, step, sizes[0].width < NARROW),
         "panes": Value::from_iter(views.iter().map(|view| escaped(&view.title))),

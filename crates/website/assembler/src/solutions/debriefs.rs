@@ -54,7 +54,7 @@ pub fn withhold_debriefs(
             .retain(|puzzle| !briefs.are_answered_in(&puzzle.par));
         lesson.reference = None;
         lesson.failures.clear();
-        withhold(selection, &lesson.slug, &ids);
+        withhold(selection, lesson, &ids);
     }
 }
 

@@ -2,8 +2,8 @@
 //! stage is as large as the one on which the page's native test paints the step's chart.
 
 use anyhow::{Context as _, Result, ensure};
+use faultline_course::author::as_shown;
 use faultline_course::author::screens::{SLIDER_SCREENS, Screen};
-use faultline_course::author::sliders_of;
 use faultline_e2e::Page;
 use faultline_lessons::read_folder;
 use serde_json::json;
@@ -59,8 +59,9 @@ fn steps_with_sliders() -> Result<Vec<String>> {
     let mut steps = Vec::new();
     for address in course::changed_and(&["04-rate-limiting"]) {
         let lesson = COURSE.lesson(&address[2..]).context("a lesson")?;
-        let sliders = sliders_of(&files, lesson).into_iter();
-        steps.extend(sliders.map(|slider| format!("{address}?step={}", slider.step)));
+        let shown = as_shown(&files, lesson).steps.into_iter();
+        let with_sliders = shown.filter(|step| step.slider.is_some());
+        steps.extend(with_sliders.map(|step| format!("{address}?step={}", step.id)));
     }
     ensure!(!steps.is_empty(), "no step has a slider");
     Ok(steps)

@@ -16,7 +16,7 @@ use faultline_storage::results::{self, Results};
 use faultline_storage::review::Review;
 use faultline_storage::{Store as _, bookmarks};
 
-use crate::support::{COURSE, Device, FILES, ROADMAP, Tab, assert_says, opening, pinned};
+use crate::support::{COURSE, Device, FILES, Tab, assert_says, opening, pinned};
 
 /// A device that holds what a release's page stored. Release 0.1.0 could save only its progress.
 fn device_of(release: &str) -> Rc<Device> {
@@ -182,7 +182,6 @@ fn saved_lesson_progress_is_preserved() {
         let progress = device_of(release).progress.take();
         let journey = Journey {
             course: &COURSE,
-            roadmap: &ROADMAP,
             progress: &progress,
             bookmarks: String::new(),
             choice: String::new(),
@@ -308,7 +307,6 @@ fn continue_returns_to_the_bookmark_on_the_chosen_path() {
         let device = device_of(release);
         let journey = Journey {
             course: &COURSE,
-            roadmap: &ROADMAP,
             progress: &device.progress.borrow(),
             bookmarks: device.get(bookmarks::KEY).unwrap(),
             choice: device.get("faultline.path").unwrap(),

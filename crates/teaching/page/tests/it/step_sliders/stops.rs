@@ -2,9 +2,9 @@
 //!
 //! The integration tests include this file for the lessons that need Python.
 
-use faultline_course::author::sliders_of;
-use faultline_course::{Lesson, Session};
-use faultline_curriculum::slider::StepSlider;
+use faultline_course::Session;
+use faultline_course::author::offered_slider;
+use faultline_curriculum::slider::Slider;
 use faultline_experiments::{Figures, Side, Summary};
 use faultline_page::playback::HasPlayback as _;
 use faultline_sim::Time;
@@ -14,14 +14,16 @@ use faultline_view::comparison::Headline;
 use crate::claims::check::Checked;
 use crate::support::{COURSE, FILES, Tab};
 
-/// Every built-in slider whose step's run has a program, or every other one.
-pub fn sliders(has_program: bool) -> Vec<(&'static Lesson, StepSlider)> {
+/// Every built-in slider whose step's run has a program, or every other one, each with its
+/// step's address.
+pub fn sliders(has_program: bool) -> Vec<(String, Slider)> {
     let mut all = Vec::new();
     for lesson in &COURSE.lessons {
-        for slider in sliders_of(&FILES, lesson) {
-            let index = lesson.steps.iter().position(|step| step.id == slider.step);
-            if lesson.moment(index.unwrap()).code.is_empty() != has_program {
-                all.push((lesson, slider));
+        for (index, step) in lesson.steps.iter().enumerate() {
+            if let Some(slider) = offered_slider(&FILES, lesson, index)
+                && lesson.moment(index).code.is_empty() != has_program
+            {
+                all.push((format!("#/{}?step={}", lesson.slug, step.id), slider));
             }
         }
     }
@@ -29,10 +31,9 @@ pub fn sliders(has_program: bool) -> Vec<(&'static Lesson, StepSlider)> {
 }
 
 /// Prints the sentence at every stop, and returns whatever is wrong with any of them.
-pub fn faults_at_stops(lesson: &Lesson, slider: &StepSlider) -> Vec<String> {
-    let address = format!("#/{}?step={}", lesson.slug, slider.step);
-    let [unmoved, mut moved] = [(); 2].map(|()| Tab::paused(&address));
-    let control = unmoved.state.step_control().expect(&address);
+pub fn faults_at_stops(address: &str, slider: &Slider) -> Vec<String> {
+    let [unmoved, mut moved] = [(); 2].map(|()| Tab::paused(address));
+    let control = unmoved.state.step_control().expect(address);
     let mut faults = Vec::new();
     for stop in control.track.stops() {
         if *stop == control.original {

@@ -6,8 +6,8 @@
 use std::path::PathBuf;
 use std::{env, fs};
 
+use faultline_course::author::offered_slider;
 use faultline_course::author::screens::{Canvas, SLIDER_SCREENS, Screen};
-use faultline_course::author::sliders_of;
 use faultline_page::intent::Intent;
 use faultline_page::playback::HasPlayback as _;
 use faultline_view::svg::{self, Description};
@@ -20,9 +20,8 @@ use super::{COURSE, FILES, Tab};
 pub fn steps_with_sliders(needs_python: bool) -> Vec<String> {
     let mut addresses = Vec::new();
     for lesson in &COURSE.lessons {
-        let sliders = sliders_of(&FILES, lesson);
         for (index, step) in lesson.steps.iter().enumerate() {
-            let has_slider = sliders.iter().any(|slider| slider.step == step.id);
+            let has_slider = offered_slider(&FILES, lesson, index).is_some();
             if has_slider && lesson.moment(index).code.is_empty() != needs_python {
                 addresses.push(format!("#/{}?step={}", lesson.slug, step.id));
             }

@@ -13,9 +13,8 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use std::task::Poll;
 
-use faultline_course::author::{Files, Selection};
+use faultline_course::author::Files;
 use faultline_course::{Course, Recorded, RecordingRequest, Session, compile};
-use faultline_curriculum::roadmap::Roadmap;
 use faultline_page::goal::Records;
 use faultline_page::incident::Recorder;
 use faultline_page::panel::Panel;
@@ -43,8 +42,6 @@ pub const EXERCISE: &str = "#/31-echo?step=empty";
 pub static FILES: LazyLock<Files> =
     LazyLock::new(|| faultline_lessons::read_folder(&checkout().join("lessons")).unwrap());
 pub static COURSE: LazyLock<Course> = LazyLock::new(|| compile(&FILES).unwrap());
-pub static ROADMAP: LazyLock<Roadmap> =
-    LazyLock::new(|| Selection::new(FILES.clone(), Files::new()).roadmap(&COURSE));
 
 fn checkout() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")

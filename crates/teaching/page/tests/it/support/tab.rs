@@ -6,24 +6,21 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_course::author::{
-    arrange_options, captions_of, goals_of, incident_of, lead_in_sentences_of, questions_of,
-    sliders_of, sweeps_of,
-};
-use faultline_course::handout::closing_questions;
+use faultline_course::author::as_shown;
+use faultline_course::author::{goals_of, incident_of};
 use faultline_course::suite::Feedback;
 use faultline_course::{Address, Course, Lesson, Readings, SavedRun, Session, plain, playground};
-use faultline_edits::{Edits, Original};
+use faultline_edits::{Edits, Material, Original};
 use faultline_page::activity::Activity;
 use faultline_page::brief::{ActiveBrief, LessonBriefs};
-use faultline_page::copy::{LessonCopy, material};
+use faultline_page::copy::LessonCopy;
 use faultline_page::goal::{ActiveGoal, GoalMessage, LessonGoals};
 use faultline_page::incident::IncidentConsole;
 use faultline_page::intent::{Intent, Selected};
 use faultline_page::keys::{Key, Keyboard, Press};
 use faultline_page::link::{self, LinkContents};
 use faultline_page::narration::{MainButton, Narration, Preface, Text};
-use faultline_page::opening::{Extras, Opening, first_run};
+use faultline_page::opening::{Opening, first_run};
 use faultline_page::playback::{HasPlayback as _, Tick};
 use faultline_page::vote::Lecture;
 use faultline_page::{Control, Effect, Environment, LessonState, Message, Notice, Timer, clock};
@@ -31,7 +28,7 @@ use faultline_storage::bookmarks;
 use faultline_view::Selection;
 use faultline_view::display::Rect;
 
-use super::{COURSE, Device, FILES, InstantRecorder, ROADMAP, record, try_record};
+use super::{COURSE, Device, FILES, InstantRecorder, record, try_record};
 
 const FRAME_MS: u32 = 100;
 /// A limit on waiting, longer than anything in a lesson plays for.
@@ -65,19 +62,16 @@ pub fn opening(text: &str, device: &Device) -> Opening {
     };
     let systems = COURSE.systems();
     let system = |name: &str| *systems.iter().find(|system| system.name == name).unwrap();
-    let (mut lesson, mut extras) = match COURSE.lesson(slug) {
-        Some(lesson) => compiled(lesson),
+    let mut lesson = match COURSE.lesson(slug) {
+        Some(lesson) => as_shown(&FILES, lesson),
         None => {
             let run = address.run().unwrap();
             let run = run.unwrap_or_else(|| playground::opening(system(slug)));
-            let lesson = Lesson::standalone(&run, system(&run.system));
-            (lesson, Extras::default())
+            Lesson::standalone(&run, system(&run.system))
         }
     };
     if let Some(edits) = Edits::in_address(&address).unwrap() {
-        let copy = copy_of(&edits);
-        lesson = copy.lesson;
-        extras = copy.extras;
+        lesson = copy_of(&edits).lesson;
     }
     let LinkContents {
         story,
@@ -86,17 +80,9 @@ pub fn opening(text: &str, device: &Device) -> Opening {
         is_older,
         mut expected,
     } = link::read(&address, &lesson).unwrap();
-    if let Some((story, order)) = story {
-        lesson = story;
-        extras = Extras {
-            order,
-            ..Extras::default()
-        };
-    }
-    extras.comparison = comparison;
+    let lesson = story.unwrap_or(lesson);
     let fragment = text.trim_start_matches('#').to_owned();
-    let SavedRun { run, fingerprint } =
-        run.unwrap_or_else(|| first_run(&lesson, &extras.goals, &fragment).into());
+    let SavedRun { run, fingerprint } = run.unwrap_or_else(|| first_run(&lesson, &fragment).into());
     let system = system(&run.system);
     let only = Course::of(lesson.clone());
     let mut session = Session::open_among(&[system], &only, run).unwrap();
@@ -107,7 +93,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
         is_in_course: following.next().is_some(),
         next_lesson: following.next().map(|next| next.slug.as_str()),
         lesson: Rc::new(lesson),
-        extras,
+        comparison,
         session,
         expected,
         address,
@@ -128,13 +114,16 @@ pub fn opening(text: &str, device: &Device) -> Opening {
 
 /// The original that a lesson's edits are applied to.
 pub fn original(slug: &str) -> Original {
-    let (lesson, extras) = compiled(COURSE.lesson(slug).unwrap());
+    let lesson = as_shown(&FILES, COURSE.lesson(slug).unwrap());
     let system = faultline_systems::find(&lesson.opening.system).unwrap();
     let goals = goals_of(&FILES, &lesson);
-    let questions = questions_of(&FILES, &lesson);
     let incident = incident_of(&FILES, &lesson);
     Original::new(
-        material(lesson, &extras, goals, questions, incident),
+        Material {
+            lesson,
+            goals,
+            incident,
+        },
         system,
         Vec::new(),
     )
@@ -142,32 +131,7 @@ pub fn original(slug: &str) -> Original {
 
 /// The copy that a link with these edits opens.
 pub fn copy_of(edits: &Edits) -> LessonCopy {
-    let (_, extras) = compiled(COURSE.lesson(&edits.lesson).unwrap());
-    LessonCopy::new(
-        &original(&edits.lesson),
-        &extras,
-        edits,
-        &edits.to_link().unwrap(),
-    )
-}
-
-fn compiled(lesson: &Lesson) -> (Lesson, Extras) {
-    let mut shown = lesson.clone();
-    let goals = goals_of(&FILES, lesson);
-    let sweeps = sweeps_of(&FILES, lesson);
-    let extras = Extras {
-        order: arrange_options(&FILES, &mut shown),
-        lead_in_sentences: lead_in_sentences_of(&FILES, lesson),
-        goals: goals.into_iter().map(|goal| goal.id).collect(),
-        questions: closing_questions(&questions_of(&FILES, lesson), false),
-        sweeps: sweeps.into_iter().map(|sweep| sweep.step).collect(),
-        diagnosis: incident_of(&FILES, lesson).map(|incident| incident.diagnosis),
-        main_part: ROADMAP.main_part(&lesson.slug),
-        sliders: sliders_of(&FILES, lesson),
-        captions: captions_of(&FILES, lesson),
-        ..Extras::default()
-    };
-    (shown, extras)
+    LessonCopy::new(&original(&edits.lesson), edits, &edits.to_link().unwrap())
 }
 
 /// Opening a page.
@@ -313,8 +277,7 @@ impl Tab {
                 self.send(Message::Graded(Box::new(feedback)));
             }
             Effect::LoadQuestions => {
-                let questions =
-                    (!self.is_offline).then(|| questions_of(&FILES, self.state.lesson()));
+                let questions = (!self.is_offline).then(|| self.state.lesson().questions.clone());
                 self.send(Message::QuestionsLoaded(questions));
             }
             Effect::LoadVoting if self.is_offline => _ = self.send(Message::VotingLoaded(None)),

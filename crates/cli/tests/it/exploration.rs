@@ -246,15 +246,18 @@ fn exploration_is_not_a_command() {
 }
 
 #[test]
-fn limits_cannot_be_written_as_lists_to_pick_from() {
-    let pick = "pick = { 'explore.method' = ['varied'] }";
-    let scenario = format!("[[suites.scenarios]]\nid = 'own'\nname = 'Own'\n{pick}");
-    for table in [
-        scenario,
-        TABLE.replace("runs = 4", &format!("runs = 4\n{pick}")),
+fn limits_cannot_be_written_in_a_scenario() {
+    let limits = "{ faults = [], on = [], uptime = '1s', outage = '0s' }";
+    let plan = format!("explore = {{ position = 9, method.Varied = {limits} }}");
+    let scenario = format!("[[suites.scenarios]]\nid = 'own'\nname = 'Own'\n{plan}");
+    for (table, refusal) in [
+        (scenario, "cannot explore by itself; use [suites.explore]"),
+        (
+            TABLE.replace("runs = 4", &format!("runs = 4\n{plan}")),
+            "unknown field `explore`",
+        ),
     ] {
         let problems = compile(&files_with(&table)).expect_err(&table);
-        let refusal = "are reserved in pick; use [suites.explore]";
         let is_refused = problems.iter().any(|found| found.message.contains(refusal));
         assert!(is_refused, "{table}: {problems:?}");
     }

@@ -11,7 +11,7 @@ use faultline_parser::folder::{Folder, RIGHT_START, TESTS, WRONG_START};
 use faultline_parser::{Diagnostics, Source};
 use faultline_run::Runner;
 use faultline_run::format::text::normalize;
-use faultline_suites::{Exploration, ExplorationError, Testing, is_exploration};
+use faultline_suites::{Exploration, Testing, is_exploration};
 use serde::Deserialize;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, Deserializer, ValueDeserializer};
@@ -22,16 +22,16 @@ struct File {
     suites: Vec<Spanned<Suite>>,
 }
 
-/// The tables of a suite in the file that have no field in [`Suite`].
-struct Extras {
+/// The tables of a suite in the file that the compiler expands into scenarios.
+struct Expansions {
     includes: Vec<Include>,
     explore: Option<Spanned<Exploration>>,
 }
 
-/// Parses the file, taking each suite's [`Extras`] out before the rest is deserialised.
-fn parse(text: &str) -> Result<Vec<(Spanned<Suite>, Extras)>, toml::de::Error> {
+/// Parses the file, taking each suite's [`Expansions`] out before the rest is deserialised.
+fn parse(text: &str) -> Result<Vec<(Spanned<Suite>, Expansions)>, toml::de::Error> {
     let mut root = DeTable::parse(text)?;
-    let mut extras = Vec::new();
+    let mut expansions = Vec::new();
     if let Some(DeValue::Array(suites)) = root.get_mut().get_mut("suites").map(Spanned::get_mut) {
         for suite in suites.iter_mut() {
             let mut take = |key: &str| match suite.get_mut() {
@@ -39,14 +39,14 @@ fn parse(text: &str) -> Result<Vec<(Spanned<Suite>, Extras)>, toml::de::Error> {
                 _ => None,
             };
             let includes = take("includes").map(Vec::deserialize).transpose()?;
-            extras.push(Extras {
+            expansions.push(Expansions {
                 includes: includes.unwrap_or_default(),
                 explore: take("explore").map(Spanned::deserialize).transpose()?,
             });
         }
     }
     let file = File::deserialize(Deserializer::from(root))?;
-    Ok(file.suites.into_iter().zip(extras).collect())
+    Ok(file.suites.into_iter().zip(expansions).collect())
 }
 
 /// Reports problems of one suite.
@@ -81,7 +81,7 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
     };
     let entries = parse(source.text).map_err(|error| diagnostics.add_toml_error(source, &error));
     let (mut suites, mut as_written): (Vec<Suite>, Vec<Suite>) = Default::default();
-    for (suite, extras) in entries.unwrap_or_default() {
+    for (suite, expansions) in entries.unwrap_or_default() {
         let reporter = &mut SuiteReporter {
             source,
             start: suite.span().start,
@@ -128,17 +128,17 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
                 }
             }
         }
-        // `[suites.explore]` is stored as `explore.` lists in a scenario's `pick`. Refuse such
-        // lists if the author wrote them directly, because they would bypass that table's checks.
+        // A plan that was written in a scenario would bypass the checks of `[suites.explore]`.
         if let Some(hand_written) = suite
             .scenarios
             .iter()
             .find(|scenario| is_exploration(scenario))
         {
-            reporter.report_at(&hand_written.id, ExplorationError::Reserved.to_string());
+            let message = "a scenario cannot explore by itself; use [suites.explore]";
+            reporter.report_at(&hand_written.id, message);
             continue;
         }
-        if let Some(table) = &extras.explore {
+        if let Some(table) = &expansions.explore {
             match table.get_ref().scenarios() {
                 Ok(scenarios) => suite.scenarios.extend(scenarios),
                 Err(problem) => {
@@ -151,7 +151,7 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
         }
         rules::check(&suite, reporter);
         let without_includes = suite.clone();
-        includes::apply(&mut suite, &extras.includes, &as_written, reporter);
+        includes::apply(&mut suite, &expansions.includes, &as_written, reporter);
         rules::check_variants(&suite, reporter);
         as_written.push(without_includes);
         suites.push(suite);

@@ -5,6 +5,8 @@
 
 mod feedback;
 mod options;
+pub mod plan;
+pub mod range;
 mod report;
 mod values;
 
@@ -193,13 +195,15 @@ pub struct Scenario {
     pub seed: Option<u64>,
     /// Named lists of values, which each run shuffles in order to make random choices. In commands
     /// and parameters, `{name}` stands for the first entry after shuffling and `{name.2}` for the
-    /// second. Lists named `explore.*` instead hold the limits from which an exploration draws its
-    /// runs.
+    /// second.
     #[serde(default)]
     pub pick: BTreeMap<String, Vec<Value>>,
     /// The scenario's events.
     #[serde(default)]
     pub timeline: Vec<Event>,
+    /// Set if the scenario was generated from `[suites.explore]`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub explore: Option<plan::Plan>,
 }
 
 /// Commands on a scenario's timeline. Times may be ranges, such as `2s..3s`.

@@ -32,8 +32,7 @@ impl Case {
     /// # Errors
     /// A time or a placeholder that cannot be read.
     pub fn new(suite: &Suite, scenario: &Scenario, seed: u64) -> Result<Self, String> {
-        let explored = exploration::draw(scenario, seed).map_err(|error| error.to_string())?;
-        let Some(explored) = explored else {
+        let Some(explored) = exploration::draw(scenario, seed) else {
             return Self::from_timeline(suite, scenario, seed);
         };
         let case = Self::from_timeline(suite, &explored.scenario, seed)?;

@@ -4,15 +4,14 @@
 //! draws its own requests and faults within the plan's limits.
 
 mod explorer;
-mod lists;
 mod outages;
-mod range;
 mod short;
 mod table;
 #[cfg(test)]
 mod tests;
 mod varied;
 
+use faultline_curriculum::suite::plan::{Method, Plan};
 use faultline_curriculum::suite::{Commands, Event, Scenario, Value};
 use faultline_sim::{FaultKind, NodeId};
 use faultline_systems::Lab;
@@ -20,11 +19,8 @@ use faultline_systems::commands::Names;
 use faultline_systems::text::listed;
 
 pub(crate) use self::explorer::Explorer;
-pub use self::lists::is_exploration;
 pub(crate) use self::outages::Outages;
-use self::short::Short;
 pub use self::table::{Exploration, ExplorationError};
-use self::varied::Varied;
 
 /// The placeholder for the time by which every fault has been repaired.
 const END: &str = "end";
@@ -32,21 +28,6 @@ const END: &str = "end";
 /// shorter than this.
 const END_MIN_MS: u64 = 1_000;
 const MILLISECOND_NS: u64 = 1_000_000;
-
-/// How a scenario explores, and within which limits.
-#[derive(Clone, Debug, PartialEq)]
-enum Method {
-    Varied(Varied),
-    Short(Short),
-}
-
-/// The part of an exploring scenario that an ordinary scenario lacks.
-#[derive(Debug, PartialEq)]
-struct Plan {
-    method: Method,
-    /// The index in the scenario's timeline at which each run inserts the events that it draws.
-    position: usize,
-}
 
 /// One run of an exploration.
 pub(crate) struct ExploredRun {
@@ -56,24 +37,27 @@ pub(crate) struct ExploredRun {
     pub outages: Outages,
 }
 
+/// Whether a scenario was generated from a suite's `[suites.explore]`.
+pub fn is_exploration(scenario: &Scenario) -> bool {
+    scenario.explore.is_some()
+}
+
 /// Makes an exploration's choices for a seed; none for any other scenario.
-pub(crate) fn draw(
-    scenario: &Scenario,
-    seed: u64,
-) -> Result<Option<ExploredRun>, ExplorationError> {
-    let Some(Plan { method, position }) = Plan::of(scenario)? else {
-        return Ok(None);
-    };
+pub(crate) fn draw(scenario: &Scenario, seed: u64) -> Option<ExploredRun> {
+    let &Plan {
+        ref method,
+        position,
+    } = scenario.explore.as_ref()?;
     let (mut events, outages, end_ms) = match method {
         Method::Varied(limits) => {
-            let run = limits.draw(seed);
+            let run = varied::draw(limits, seed);
             (run.requests, run.outages, run.end_ms)
         }
         Method::Short(limits) => {
             // The explorer adds the faults, once it has seen the run without any.
             let intervals = Vec::new();
             let on = limits.on.clone();
-            (Vec::new(), Outages { intervals, on }, limits.end_ms())
+            (Vec::new(), Outages { intervals, on }, short::end_ms(limits))
         }
     };
     let end_ms = end_ms.max(END_MIN_MS);
@@ -82,10 +66,10 @@ pub(crate) fn draw(
     events.push(event(end_ms, &["heal".to_owned()]));
     let mut scenario = scenario.clone();
     scenario.timeline.splice(position..position, events);
-    scenario.pick.retain(|name, _| !lists::is_limit(name));
+    scenario.explore = None;
     let end = Value(format!("{end_ms}ms"));
     scenario.pick.insert(END.to_owned(), vec![end]);
-    Ok(Some(ExploredRun { scenario, outages }))
+    Some(ExploredRun { scenario, outages })
 }
 
 fn event(at_ms: u64, commands: &[String]) -> Event {

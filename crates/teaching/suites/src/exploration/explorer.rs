@@ -3,14 +3,15 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::iter;
 
+use faultline_curriculum::suite::plan::{Method, Plan, Short};
 use faultline_curriculum::suite::{Row, Scenario, Suite};
 use faultline_run::Runner;
 use faultline_sim::{NodeId, Purpose, Stream};
 use faultline_systems::Lab;
 use faultline_systems::text::counted;
 
-use super::short::{Short, TargetedFault};
-use super::{Method, Plan};
+use super::short::{self, TargetedFault};
+use super::varied;
 use crate::case::Case;
 use crate::judge::{Outcome, Subject};
 use crate::timeline::CaseEvent;
@@ -65,8 +66,7 @@ impl Explorer {
         first_seeds: &[u64],
         runs: usize,
     ) -> Result<Option<Self>, String> {
-        let plan = Plan::of(scenario).map_err(|error| error.to_string())?;
-        let Some(Plan { method, .. }) = plan else {
+        let Some(Plan { method, .. }) = scenario.explore.clone() else {
             return Ok(None);
         };
         let runs_per_seed = match &method {
@@ -161,7 +161,7 @@ impl Explorer {
         } = self.tally;
         if let Method::Varied(limits) = &self.method {
             let runs = counted(fault_free, "run", "runs");
-            return format!("{runs} with varied {}", limits.aspects());
+            return format!("{runs} with varied {}", varied::aspects(limits));
         }
         let faults = counted(possible, "single fault", "single faults");
         let faults = if single_faults < possible {
@@ -186,8 +186,8 @@ impl Explorer {
 /// The faults that could be added to a finished run that already has `faults`.
 fn possible_faults(limits: &Short, lab: &Lab, faults: &[TargetedFault]) -> Vec<TargetedFault> {
     match faults {
-        [] => limits.single_faults(lab),
-        [first] => limits.second_faults(lab, first),
+        [] => short::single_faults(limits, lab),
+        [first] => short::second_faults(limits, lab, first),
         _ => Vec::new(),
     }
 }

@@ -2,15 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use faultline_curriculum::suite::plan::{Burst, Load, Method, Plan, Short, Varied};
+use faultline_curriculum::suite::range::TimeRange;
 use faultline_curriculum::suite::{Commands, Event, Scenario, Value};
 use faultline_sim::FaultKind;
 use serde::Deserialize;
 
-use super::lists::{PREFIX, is_limit};
-use super::range::TimeRange;
-use super::short::Short;
-use super::varied::{Burst, Load, Varied};
-use super::{END, Method, Plan, is_outage};
+use super::{END, is_outage, short, varied};
 
 /// The most requests in a run. Together with `COMMANDS_MAX`, the most commands per request, this
 /// ensures that the requests fit on the timeline.
@@ -96,9 +94,6 @@ pub enum ExplorationError {
     /// `pick` hides the placeholder `{end}`.
     #[error("exploration sets {{{END}}} itself, so pick cannot have a list of that name")]
     End,
-    /// `pick` has a list with the name of a limit, which would bypass the checks on the limits.
-    #[error("names that begin with {PREFIX:?} are reserved in pick; use [suites.explore]")]
-    Reserved,
 }
 
 impl Exploration {
@@ -110,11 +105,8 @@ impl Exploration {
         if self.pick.contains_key(END) {
             return Err(ExplorationError::End);
         }
-        if self.pick.keys().any(|name| is_limit(name)) {
-            return Err(ExplorationError::Reserved);
-        }
         let limits = self.limits()?;
-        let detail = limits.in_words();
+        let detail = varied::describe(&limits);
         let plan = Plan {
             method: Method::Varied(limits),
             position: self.timeline.len(),
@@ -127,7 +119,8 @@ impl Exploration {
             until: relative(&self.until)?,
             seeds: Some(self.runs),
             seed: None,
-            pick: plan.added_to(&self.pick),
+            pick: self.pick.clone(),
+            explore: Some(plan),
             timeline: [self.timeline.as_slice(), &self.afterwards].concat(),
         };
         let short = self.short.as_ref().map(|table| table.scenario(self));
@@ -203,7 +196,7 @@ impl ShortTable {
             outage: self.outage,
             delay: self.delay,
         };
-        let detail = limits.in_words();
+        let detail = short::describe(&limits);
         let plan = Plan {
             method: Method::Short(limits),
             position: self.timeline.len(),
@@ -218,7 +211,8 @@ impl ShortTable {
             until: relative(&self.until)?,
             seeds: Some(self.runs),
             seed: None,
-            pick: plan.added_to(&parent.pick),
+            pick: parent.pick.clone(),
+            explore: Some(plan),
             timeline: [self.timeline.as_slice(), &self.afterwards].concat(),
         })
     }

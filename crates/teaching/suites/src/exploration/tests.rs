@@ -1,13 +1,13 @@
 use std::collections::BTreeSet;
 
 use faultline_curriculum::suite::Suite;
+use faultline_curriculum::suite::range::{TimeRange, logarithmic};
 use faultline_sim::{Kind, Purpose, Stream, Time};
 use faultline_systems::registry;
 use serde::Deserialize as _;
 use serde_json::json;
 
 use super::outages::{FaultEffect, FaultInterval};
-use super::range::{TimeRange, logarithmic};
 use super::*;
 use crate::Case;
 
@@ -103,7 +103,7 @@ fn varied_runs_keep_to_their_limits_reach_them_and_end_repaired() {
             .take()
             .unwrap()
             .inject(&mut lab, seed, EVENTS_MAX);
-        let intervals = draw(varied, seed).unwrap().unwrap().outages.intervals;
+        let intervals = draw(varied, seed).unwrap().outages.intervals;
         // Skip the first interval, which sets the latency of the whole run.
         for FaultInterval { during, .. } in &intervals[1..] {
             assert!(during.start >= 1_000, "{seed}: {during:?}");
@@ -174,14 +174,14 @@ fn the_partitions_of_a_pair_do_not_overlap() {
         "until": "+1s",
     });
     let short = &scenarios(json!({"short": short})).unwrap()[1];
-    let Method::Short(limits) = Plan::of(short).unwrap().unwrap().method else {
+    let Method::Short(limits) = &short.explore.as_ref().unwrap().method else {
         panic!("{short:?}");
     };
     let mut lab = start(&Case::new(&suite(), short, 1).unwrap());
     lab.seek(Time::from_secs(9), EVENTS_MAX);
     let mut pairs = 0;
-    for first in limits.single_faults(&lab) {
-        for second in limits.second_faults(&lab, &first) {
+    for first in short::single_faults(limits, &lab) {
+        for second in short::second_faults(limits, &lab, &first) {
             assert!(second.commands[0].at >= first.commands[1].at, "{second:?}");
             pairs += 1;
         }
@@ -192,7 +192,7 @@ fn the_partitions_of_a_pair_do_not_overlap() {
 #[test]
 fn every_message_of_a_short_run_has_a_fault_that_drops_it() {
     let short = &scenarios(json!({})).unwrap()[1];
-    let Method::Short(limits) = Plan::of(short).unwrap().unwrap().method else {
+    let Method::Short(limits) = &short.explore.as_ref().unwrap().method else {
         panic!("{short:?}");
     };
     let case = Case::new(&suite(), short, 1).unwrap();
@@ -206,7 +206,7 @@ fn every_message_of_a_short_run_has_a_fault_that_drops_it() {
         })
         .collect();
     let mut dropped = BTreeSet::new();
-    for candidate in limits.single_faults(&lab) {
+    for candidate in short::single_faults(limits, &lab) {
         let mut lab = start(&case);
         for command in &candidate.commands {
             assert!(Time::from_nanos(command.at) < case.last_fault());
@@ -221,7 +221,7 @@ fn every_message_of_a_short_run_has_a_fault_that_drops_it() {
         if candidate.commands.len() == 1 {
             dropped.extend(lost);
         }
-        for second in limits.second_faults(&lab, &candidate) {
+        for second in short::second_faults(limits, &lab, &candidate) {
             let end = Time::from_nanos(second.commands.last().unwrap().at);
             assert!(
                 second != candidate && end <= case.last_fault(),
@@ -231,6 +231,19 @@ fn every_message_of_a_short_run_has_a_fault_that_drops_it() {
     }
     assert!(sent.len() >= 8, "{sent:?}");
     assert_eq!(dropped, sent);
+}
+
+#[test]
+fn every_limit_reaches_the_worker_through_json() {
+    let own_clients = json!({"workload": [], "params": {"rate": "2"}});
+    for changes in [json!({}), own_clients] {
+        let scenarios = scenarios(changes).unwrap();
+        assert!(scenarios.iter().all(is_exploration));
+        assert_eq!(
+            Vec::<Scenario>::deserialize(json!(scenarios)).unwrap(),
+            scenarios
+        );
+    }
 }
 
 #[test]

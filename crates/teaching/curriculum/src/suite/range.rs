@@ -3,19 +3,20 @@
 use std::fmt;
 
 use faultline_sim::{Span, Stream};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
-use super::MILLISECOND_NS;
-
+const MILLISECOND_NS: u64 = 1_000_000;
 const LONGEST_MS: u64 = 600_000;
 /// The number of bisections in one draw.
 const HALVINGS: u32 = 10;
 
 /// Times in milliseconds, written as `100ms..2s` or as a single time.
-#[derive(Clone, Copy, Debug, Deserialize, PartialEq)]
-#[serde(try_from = "String")]
-pub(super) struct TimeRange {
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct TimeRange {
+    /// The shortest time.
     pub low: u64,
+    /// The longest time.
     pub high: u64,
 }
 
@@ -25,9 +26,10 @@ pub(super) struct TimeRange {
     "{0:?} is not a range of times; write one such as \"100ms..2s\", from low to high, in whole \
      milliseconds and up to 600s"
 )]
-pub(super) struct RangeError(String);
+pub struct RangeError(String);
 
 impl TimeRange {
+    /// A random time in the range, on a [logarithmic] scale.
     pub fn draw(self, random: &mut Stream) -> u64 {
         logarithmic(self.low, self.high, random)
     }
@@ -43,7 +45,7 @@ impl TimeRange {
 /// A number between two others, with every order of magnitude as likely as any other.
 ///
 /// It bisects at geometric means, because floating-point logarithms differ between platforms.
-pub(super) fn logarithmic(low: u64, high: u64, random: &mut Stream) -> u64 {
+pub fn logarithmic(low: u64, high: u64, random: &mut Stream) -> u64 {
     // Use fixed-point arithmetic, or small numbers would all round down to the low end.
     const SCALE: u64 = 1_000;
     let (mut from, mut to) = (low.max(1) * SCALE, high.max(1) * SCALE);
@@ -59,7 +61,7 @@ pub(super) fn logarithmic(low: u64, high: u64, random: &mut Stream) -> u64 {
 }
 
 /// A time formatted for a sentence, such as "1.5 s".
-pub(super) fn in_words(millis: u64) -> String {
+pub fn in_words(millis: u64) -> String {
     if (1..1_000).contains(&millis) {
         format!("{millis} ms")
     } else {

@@ -6,7 +6,6 @@ use std::process::ExitCode;
 
 use faultline_course::author::{Files, Selection};
 use faultline_course::{Lesson, ProgramError, Recorded, RecordingRequest, Runner};
-use faultline_script::ErrorCause;
 use faultline_systems::Lab;
 use faultline_systems::text::pluralise;
 
@@ -139,15 +138,6 @@ impl Runner for Engine {
         work: &mut dyn FnMut(&mut Lab),
     ) -> Result<(), ProgramError> {
         program::engine(program::UNNAMED).run(recording, steps, work)
-    }
-
-    fn run_or_diagnose(
-        &self,
-        recording: &RecordingRequest,
-        steps: u64,
-        work: &mut dyn FnMut(&mut Lab),
-    ) -> Result<(), (ProgramError, ErrorCause)> {
-        program::engine(program::UNNAMED).run_or_diagnose(recording, steps, work)
     }
 }
 

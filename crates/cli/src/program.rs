@@ -101,7 +101,7 @@ pub fn record(recording: &RecordingRequest, name: &str) -> Result<Recorded, Fail
     let name = display_name(recording, name);
     let recorded = timed_engine(name)?.record_or_diagnose(recording);
     recorded.map_err(|diagnosis| {
-        if !is_protocol_over_limit(diagnosis.cause, recording) {
+        if !is_protocol_over_limit(diagnosis.error.cause, recording) {
             explain(&diagnosis.error, &recording.code, name);
         }
         refusal(&diagnosis, recording, name, SHORTER_RUN)
@@ -132,7 +132,7 @@ fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str, suggestion
     if diagnosis.missing_parameter == Some(fallback::SERVICES) {
         return Failure::NeedsServices(format!("{name}:{error}"));
     }
-    let Some(limit) = Exceeded::of(diagnosis.cause) else {
+    let Some(limit) = Exceeded::of(diagnosis.error.cause) else {
         return failure(diagnosis, name);
     };
     let remedy = match limit {
@@ -149,7 +149,7 @@ fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str, suggestion
 
 fn failure(diagnosis: &Diagnosis, name: &str) -> Failure {
     let text = format!("{name}:{}", diagnosis.error);
-    match diagnosis.cause {
+    match diagnosis.error.cause {
         ErrorCause::Engine => Failure::Undecided(text),
         _ => Failure::Refused(text),
     }

@@ -26,8 +26,8 @@ pub fn on_memory_exhausted(handler: Handler) {
 }
 
 /// Sets what happens when the engine panics, for a host whose panics cannot unwind. The line is 0 if
-/// it is unknown. Other hosts get an error for which
-/// [`is_engine_fault`](faultline_run::ProgramError::is_engine_fault) holds.
+/// it is unknown. Other hosts get an error whose cause is
+/// [`Engine`](faultline_run::ErrorCause::Engine).
 pub fn on_panic(handler: Handler) {
     // Only the first handler to be set is kept.
     let _ = PANIC_HANDLER.set(handler);

@@ -12,7 +12,6 @@ use faultline_runtime::{Lab, SystemInfo};
 use faultline_sim::{Span, Time};
 
 use crate::drive::{EVENTS_MAX, too_many_events};
-use crate::error::Fault;
 use crate::loaded::TimedAdvice;
 use crate::messages::{Advised, Clues};
 use crate::protocol::Audience;
@@ -42,16 +41,11 @@ pub struct Python<'a> {
     pub progress: &'a dyn Fn(f64),
 }
 
-/// A program's error, with what a caller needs to know to remedy it. These extra fields cannot go
-/// in [`ProgramError`], because that type is stored and its layout must not change.
-#[doc(hidden)]
+/// A program's error, with what a caller needs to know to remedy it.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Diagnosis {
     /// The program's error.
     pub error: ProgramError,
-    /// Whether the program, a limit or the engine is to blame.
-    pub cause: ErrorCause,
     /// A parameter that the program needs the run to turn on.
     pub missing_parameter: Option<&'static str>,
 }
@@ -100,7 +94,6 @@ impl From<CodeError> for Diagnosis {
     fn from(error: CodeError) -> Self {
         Self {
             error: error.into(),
-            cause: ErrorCause::Program,
             missing_parameter: None,
         }
     }
@@ -147,20 +140,9 @@ impl Runner for Python<'_> {
         steps: u64,
         work: &mut dyn FnMut(&mut Lab),
     ) -> Result<(), ProgramError> {
-        self.run_or_diagnose(recording, steps, work)
-            .map_err(|(error, _)| error)
-    }
-
-    fn run_or_diagnose(
-        &self,
-        recording: &RecordingRequest,
-        steps: u64,
-        work: &mut dyn FnMut(&mut Lab),
-    ) -> Result<(), (ProgramError, ErrorCause)> {
         // Even an empty program is loaded: without one, a system would use its built-in behaviour.
         self.with_step_limit(steps)
-            .pane(recording, 0, Audience::Suite, None, work)
-            .map_err(|diagnosis| (diagnosis.error, diagnosis.cause))?;
+            .pane(recording, 0, Audience::Suite, None, work)?;
         Ok(())
     }
 }
@@ -281,8 +263,7 @@ impl Python<'_> {
                 ..recording.clone()
             };
             let attempt = python.attempt(&repaired, pane, audience, stop, Pace::Quick, |_| ());
-            let diagnosis = attempt.diagnosis?;
-            Some((diagnosis.error, diagnosis.cause))
+            Some(attempt.diagnosis?.error)
         });
         *error = ProgramError {
             printed: std::mem::take(&mut error.printed),
@@ -335,7 +316,7 @@ impl Python<'_> {
         let functions = spec.map_or(&[][..], |spec| spec.functions);
         let builtins = spec.map_or(&[][..], |spec| spec.builtins);
         let until = Time::from_nanos(recording.until);
-        let blame_program = |message| Fault::from(self.program_wide_error(message));
+        let blame_program = |message| self.program_wide_error(message);
         let work = |program: Rc<dyn Program>| {
             // A program that drives its run may do so from its top level, without `main`.
             let is_provided =
@@ -357,10 +338,8 @@ impl Python<'_> {
                 && !pace.advance(&mut lab, stop, &*program)
             {
                 if lab.events() > EVENTS_MAX {
-                    return Err(Fault::new(
-                        self.program_wide_error(too_many_events()),
-                        ErrorCause::Events,
-                    ));
+                    let error = self.program_wide_error(too_many_events());
+                    return Err(error.caused_by(ErrorCause::Events));
                 }
                 let done = lab.now().as_secs_f64() / until.as_secs_f64().max(1e-9);
                 (self.progress)((pane as f64 + done.min(1.0)) / pane_count);
@@ -390,16 +369,14 @@ impl Python<'_> {
         });
         let failed_in = result.is_err().then_some(origin);
         let result = result.and_then(|result| {
-            result.map_err(|Fault { error, cause }| {
+            result.map_err(|error| {
                 let advice =
-                    vm::with(|_| Advised::new(*error, Clues::default(), &Text::new(source)));
-                let error = advised.insert((advice, Time::ZERO)).0.untried();
-                Fault::new(error, cause)
+                    vm::with(|_| Advised::new(error, Clues::default(), &Text::new(source)));
+                advised.insert((advice, Time::ZERO)).0.untried()
             })
         });
         let diagnosis = result.err().map(|fault| Diagnosis {
-            error: (*fault.error).into(),
-            cause: fault.cause,
+            error: fault.into(),
             missing_parameter,
         });
         Attempt {
@@ -423,6 +400,7 @@ impl Python<'_> {
             end_line: 1,
             end_column: 1,
             kind: Kind::Answer,
+            cause: ErrorCause::Program,
             message,
             trace: Vec::new(),
             printed: Vec::new(),
@@ -477,6 +455,7 @@ impl From<CodeError> for ProgramError {
             message: error.message,
             printed: error.printed,
             has_advice: error.has_advice,
+            cause: error.cause,
         }
     }
 }

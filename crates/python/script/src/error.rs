@@ -55,6 +55,8 @@ pub struct CodeError {
     pub end_column: u32,
     /// The category of the error.
     pub kind: Kind,
+    /// Whether the program, a limit or the engine is to blame.
+    pub cause: ErrorCause,
     /// One or two sentences, without a full stop at the end.
     pub message: String,
     /// The program's calls that led to the error, the outermost first.
@@ -66,6 +68,11 @@ pub struct CodeError {
 }
 
 impl CodeError {
+    /// The same error, with a cause other than the default for its kind.
+    pub(crate) fn caused_by(self, cause: ErrorCause) -> Self {
+        Self { cause, ..self }
+    }
+
     /// For a `RecursionError`, the line of the call that went too deep. The error's own line is
     /// less useful, because it is raised as the called function is entered.
     pub(crate) fn recursive_call(&self) -> Option<u32> {
@@ -102,30 +109,6 @@ impl fmt::Display for CodeError {
 
 impl std::error::Error for CodeError {}
 
-/// An error together with its cause. The engine passes this around internally, because
-/// [`CodeError`] is a released type and cannot gain a field.
-#[derive(Debug)]
-pub(crate) struct Fault {
-    pub error: Box<CodeError>,
-    pub cause: ErrorCause,
-}
-
-impl Fault {
-    pub fn new(error: CodeError, cause: ErrorCause) -> Self {
-        Self {
-            error: Box::new(error),
-            cause,
-        }
-    }
-}
-
-impl From<CodeError> for Fault {
-    fn from(error: CodeError) -> Self {
-        let cause = error.kind.default_cause();
-        Self::new(error, cause)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -137,7 +120,7 @@ mod tests {
             name: "hash.py",
             text: "pass",
         });
-        let cause = |kind| Fault::from(text.fault(kind, Default::default(), "why")).cause;
+        let cause = |kind| text.fault(kind, Default::default(), "why").cause;
         assert_eq!(cause(Kind::Stopped), ErrorCause::Engine);
         assert_eq!(cause(Kind::Syntax), ErrorCause::Program);
     }

@@ -3,13 +3,11 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use faultline_run::ErrorCause;
 use faultline_run::slip::{Confidence, with_stop};
 use faultline_runtime::code::{CodeSpec, Datum, Program as _};
 use faultline_sim::{Purpose, Stream, Time};
 
 use crate::compile::Code;
-use crate::error::Fault;
 use crate::loaded::Names;
 use crate::messages::{Advised, Clues};
 use crate::record::Options;
@@ -68,7 +66,6 @@ pub struct Hashed {
 /// A program's error, before its advice has been verified by running a repaired program.
 pub(crate) struct Refusal {
     pub fault: CodeError,
-    cause: ErrorCause,
     advised: Option<Advised>,
     /// The index of the key that was being hashed.
     key: Option<usize>,
@@ -79,7 +76,6 @@ impl Refusal {
         let advised = Advised::new(fault, Clues::default(), &code.text);
         Box::new(Self {
             fault: advised.untried(),
-            cause: ErrorCause::Program,
             advised: Some(advised),
             key: None,
         })
@@ -89,7 +85,6 @@ impl Refusal {
 impl From<CodeError> for Box<Refusal> {
     fn from(fault: CodeError) -> Self {
         Box::new(Refusal {
-            cause: fault.kind.default_cause(),
             fault,
             advised: None,
             key: None,
@@ -136,11 +131,11 @@ impl HashRunner<'_> {
         let sample: Vec<_> = (key.into_iter().chain(keys.iter().take(TRIAL_KEYS)))
             .cloned()
             .collect();
-        let run = |text: &str| -> Option<(_, ErrorCause)> {
+        let run = |text: &str| {
             let other = self
                 .hash_and_check(Source { text, ..source }, &sample)
                 .err()?;
-            Some((other.fault.into(), other.cause))
+            Some(other.fault.into())
         };
         let fault = match refusal.advised {
             Some(advised) => CodeError {
@@ -195,9 +190,8 @@ impl HashRunner<'_> {
                 printed,
                 advice: None,
             }),
-            Err(Fault { error, cause }) => Err(Box::new(Refusal {
-                fault: CodeError { printed, ..*error },
-                cause,
+            Err(error) => Err(Box::new(Refusal {
+                fault: CodeError { printed, ..error },
                 advised: recorder.take_advice().map(|(advised, _)| advised),
                 key: latest,
             })),

@@ -3,7 +3,7 @@
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
-use faultline_run::{ErrorCause, ProgramError};
+use faultline_run::ErrorCause;
 use faultline_runtime::code::{Answers, Builtin, Datum, FunctionSpec, Turn};
 use faultline_sim::{Stream, Time};
 use ruff_text_size::TextRange;
@@ -14,7 +14,7 @@ use rustpython_vm::{AsObject as _, PyObjectRef, PyResult, VirtualMachine};
 use crate::compile::legacy::Dialect;
 use crate::compile::{Code, returns};
 use crate::drive::DrivenRun;
-use crate::error::{CodeError, Fault, Kind};
+use crate::error::{CodeError, Kind};
 use crate::hashing::HASH;
 use crate::messages::{Advised, Clues};
 use crate::protocol::Hosting;
@@ -98,7 +98,7 @@ impl Loaded {
         turn: Option<Turn>,
         random: Stream,
         names: Names,
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, CodeError> {
         let attempt = || {
             let loaded = Self(
                 vm::with(|vm| Realm::new(shared.clone(), random.clone(), vm)),
@@ -108,12 +108,12 @@ impl Loaded {
             hooks::call(Origin::Load(turn), &loaded.0, || {
                 loaded.run("", |vm| loaded.load(node, &names, vm))
             })?;
-            Ok::<_, Fault>(loaded)
+            Ok::<_, CodeError>(loaded)
         };
         let steps = meter::steps();
         match attempt() {
-            Err(fault) if shared.is_from_demo(&fault.error) => {
-                shared.demo_fault.get_or_init(|| *fault.error);
+            Err(fault) if shared.is_from_demo(&fault) => {
+                shared.demo_fault.get_or_init(|| fault);
                 meter::refund_since(steps);
                 shared.advised.take();
                 attempt()
@@ -176,7 +176,7 @@ impl Loaded {
     }
 
     /// Calls a pure function on each of the strings.
-    pub fn each(&self, function: &'static str, arguments: &[String]) -> Result<Answers, Fault> {
+    pub fn each(&self, function: &'static str, arguments: &[String]) -> Result<Answers, CodeError> {
         let before = meter::steps();
         let ask = |text: &String| self.ask_about(function, text);
         let values = arguments.iter().map(ask).collect::<Result<_, _>>()?;
@@ -185,7 +185,7 @@ impl Loaded {
     }
 
     /// Calls a pure function on one string.
-    pub fn ask_about(&self, function: &'static str, text: &str) -> Result<Datum, Fault> {
+    pub fn ask_about(&self, function: &'static str, text: &str) -> Result<Datum, CodeError> {
         returns::take_latest();
         let value = self.ask(Origin::Batch, function, &[Datum::Text(text.to_owned())])?;
         if function == HASH && !matches!(value, Datum::Int(0..) | Datum::Large(_)) {
@@ -202,11 +202,15 @@ impl Loaded {
         origin: Origin,
         function: &'static str,
         arguments: &[Datum],
-    ) -> Result<Datum, Fault> {
+    ) -> Result<Datum, CodeError> {
         hooks::call(origin, &self.0, || self.call_function(function, arguments))
     }
 
-    fn call_function(&self, function: &'static str, arguments: &[Datum]) -> Result<Datum, Fault> {
+    fn call_function(
+        &self,
+        function: &'static str,
+        arguments: &[Datum],
+    ) -> Result<Datum, CodeError> {
         let realm = &self.0;
         let shared = &self.0.shared;
         shared.questions.set(shared.questions.get() + 1);
@@ -241,10 +245,8 @@ impl Loaded {
                     "the return values of {function} {}",
                     messages::TOO_MUCH_RETURNED
                 );
-                return Err(Fault::new(
-                    shared.code.fault_at(function, Kind::Limit, message),
-                    ErrorCause::TapeSize,
-                ));
+                let error = shared.code.fault_at(function, Kind::Limit, message);
+                return Err(error.caused_by(ErrorCause::TapeSize));
             }
         }
         Ok(answer)
@@ -256,7 +258,7 @@ impl Loaded {
         function: &str,
         arguments: &[Datum],
         answer: &Datum,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), CodeError> {
         let Datum::List(outcome) = answer else {
             return Ok(());
         };
@@ -274,7 +276,7 @@ impl Loaded {
             .observe(shared.clock.get(), fired, effects);
         observed.map_err(|why| {
             let error = shared.code.fault_at(function, Kind::Limit, why);
-            Fault::new(shared.advise(error, Clues::default()), ErrorCause::Runaway)
+            shared.advise(error.caused_by(ErrorCause::Runaway), Clues::default())
         })
     }
 
@@ -284,7 +286,7 @@ impl Loaded {
         &self,
         function: &str,
         run: impl FnOnce(&VirtualMachine) -> PyResult<R>,
-    ) -> Result<R, Fault> {
+    ) -> Result<R, CodeError> {
         let code = &self.0.shared.code;
         vm::with(|vm| {
             let clues = Cell::new(Clues::default());
@@ -300,13 +302,7 @@ impl Loaded {
                 // the exception. Dropping that would report "never awaited" and hide the real
                 // error, so drop it with the meter muted, which suppresses such reports.
                 meter::muted(|| drop(error));
-                // Callers outside this crate recognise an engine fault by the start of its message,
-                // and a program can give its exception that very name. Add a prefix so that it
-                // cannot pass for one.
-                if fault.message.starts_with(ProgramError::ENGINE_FAULT) {
-                    fault.message.insert_str(0, "Exception: ");
-                }
-                Fault::from(fault)
+                fault
             };
             let contained = || panic::contain(|| run(vm).map_err(explain));
             meter::call(vm, || self.0.enter(vm, contained))
@@ -314,11 +310,9 @@ impl Loaded {
                 .unwrap_or_else(|trip| {
                     clues.take();
                     let cause = trip.cause;
-                    Err(Fault::new(messages::tripped(code, function, trip), cause))
+                    Err(messages::tripped(code, function, trip).caused_by(cause))
                 })
-                .map_err(|Fault { error, cause }| {
-                    Fault::new(self.0.shared.advise(*error, clues.take()), cause)
-                })
+                .map_err(|error| self.0.shared.advise(error, clues.take()))
         })
     }
 }

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::panic::{self, AssertUnwindSafe, PanicHookInfo};
 use std::sync::Once;
 
-use faultline_run::{ErrorCause, ProgramError};
+use faultline_run::ErrorCause;
 use rustpython_vm::vm::thread::with_current_vm;
 
 use crate::error::Kind;
@@ -61,8 +61,8 @@ fn trip(reason: Option<&str>) -> Trip {
         kind: Kind::Stopped,
         cause: ErrorCause::Engine,
         message: format!(
-            "{} ({reason}). Please report it; writing this code another way may avoid it",
-            ProgramError::ENGINE_FAULT
+            "The Python engine failed. This is a fault in Faultline, not in your program \
+             ({reason}). Please report it; writing this code another way may avoid it"
         ),
         frames: Vec::new(),
         unawaited: None,

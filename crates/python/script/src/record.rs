@@ -12,7 +12,7 @@ use litemap::LiteMap;
 
 use crate::compile::{self, Code};
 use crate::drive::DrivenRun;
-use crate::error::{CodeError, Fault, Kind};
+use crate::error::{CodeError, Kind};
 use crate::limits::Limits;
 use crate::loaded::{Loaded, Names, Shared, TimedAdvice};
 use crate::messages::Clues;
@@ -157,7 +157,7 @@ impl Options<'_> {
         work: impl FnOnce(Rc<Recorder>) -> R,
     ) -> Result<(R, Tape, Stats), CodeError> {
         let (result, tape, stats, _) = self.attempt(source, work);
-        Ok((result.map_err(|fault| *fault.error)?, tape, stats))
+        Ok((result?, tape, stats))
     }
 
     /// Like [`run`](Self::run), but keeps the tape and the advice of a program that fails.
@@ -165,18 +165,18 @@ impl Options<'_> {
         &self,
         source: Source<'_>,
         work: impl FnOnce(Rc<Recorder>) -> R,
-    ) -> (Result<R, Fault>, Tape, Stats, Option<TimedAdvice>) {
+    ) -> (Result<R, CodeError>, Tape, Stats, Option<TimedAdvice>) {
         vm::with(|_| {
             let recorder = match self.begin(source) {
                 Ok(recorder) => recorder,
-                Err(error) => return (Err(error.into()), Tape::default(), Stats::default(), None),
+                Err(error) => return (Err(error), Tape::default(), Stats::default(), None),
             };
             let result = recorder.try_loading().map(|()| work(recorder.clone()));
             let steps = meter::steps();
             let (printed, memory_bytes) = recorder.end();
             let result = recorder.fault.take().map_or(result, Err);
             let result = result.map_err(|mut fault| {
-                fault.error.printed.clone_from(&printed);
+                fault.printed.clone_from(&printed);
                 fault
             });
             let stats = Stats {
@@ -245,7 +245,7 @@ pub(crate) struct Recorder {
     /// Each node's loaded program, with the start time of its incarnation.
     nodes: RefCell<LiteMap<u32, (Time, Rc<Loaded>)>>,
     pub tape: RefCell<Tape>,
-    pub fault: RefCell<Option<Fault>>,
+    pub fault: RefCell<Option<CodeError>>,
     /// The run parameter that would have prevented `fault`, if there is one.
     pub missing_parameter: Cell<Option<&'static str>>,
     /// Why the program was last called.
@@ -267,14 +267,14 @@ impl Recorder {
         })
     }
 
-    pub fn load(&self, random: Stream, names: Names) -> Result<Loaded, Fault> {
+    pub fn load(&self, random: Stream, names: Names) -> Result<Loaded, CodeError> {
         Loaded::new(&self.shared, None, random, names)
     }
 
     /// Loads the program afresh for a batch of calls. A run may have many batches, and each load
     /// runs the top level again, so its output is dropped if it only repeats that of an earlier
     /// load.
-    fn load_for_batch(&self, names: Names) -> Result<Loaded, Fault> {
+    fn load_for_batch(&self, names: Names) -> Result<Loaded, CodeError> {
         let start = meter::printed().len();
         let loaded = self.load(Stream::derive(self.seed, Purpose::Code, 0), names)?;
         let lines: Vec<_> = meter::printed().into_iter().skip(start).collect();
@@ -289,7 +289,7 @@ impl Recorder {
     }
 
     /// The error for a return value that the system cannot use.
-    pub fn refusal(&self, function: &str, reason: &str) -> Fault {
+    pub fn refusal(&self, function: &str, reason: &str) -> CodeError {
         let code = &self.shared.code;
         let fault = match self.shared.bad_return.get() {
             Some(Some(place)) => {
@@ -302,7 +302,7 @@ impl Recorder {
             }
             _ => code.fault_at(function, Kind::Answer, reason),
         };
-        self.shared.advise(fault, Clues::default()).into()
+        self.shared.advise(fault, Clues::default())
     }
 
     /// The advice for the program's latest fault.
@@ -311,7 +311,7 @@ impl Recorder {
     }
 
     /// Loads the program, so that an error at its top level is reported even if it is never called.
-    fn try_loading(&self) -> Result<(), Fault> {
+    fn try_loading(&self) -> Result<(), CodeError> {
         // A protocol needs no trial load, because every run loads it for its nodes.
         if !self.drives && self.shared.protocol.is_none() {
             self.load(Stream::derive(self.seed, Purpose::Code, 0), Names::new())?;
@@ -322,7 +322,7 @@ impl Recorder {
     }
 
     /// The program of the node's current incarnation.
-    fn node(&self, turn: Turn) -> Result<Rc<Loaded>, Fault> {
+    fn node(&self, turn: Turn) -> Result<Rc<Loaded>, CodeError> {
         if let Some((incarnation, loaded)) = self.nodes.borrow().get(&turn.node)
             && *incarnation == turn.incarnation
         {
@@ -345,7 +345,7 @@ impl Recorder {
     }
 
     /// Returns the value, or else stores the error unless an earlier one is stored already.
-    fn ok_or_store_fault<T>(&self, answer: Result<T, Fault>) -> Option<T> {
+    fn ok_or_store_fault<T>(&self, answer: Result<T, CodeError>) -> Option<T> {
         match answer {
             Ok(answer) => Some(answer),
             Err(fault) => {

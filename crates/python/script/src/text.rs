@@ -86,6 +86,7 @@ impl Text {
             end_line,
             end_column,
             kind,
+            cause: kind.default_cause(),
             message: message.into(),
             trace: Vec::new(),
             printed: Vec::new(),

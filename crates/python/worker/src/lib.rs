@@ -189,8 +189,13 @@ thread_local! {
 fn explore(request: ExploreRequest, progress: &dyn Fn(f64)) -> Result<Explored, String> {
     let report_at = js_sys::Date::now() + OUTCOMES_EVERY_MS;
     let describe_failure = |diagnosis: Diagnosis| {
-        let ProgramError { line, message, .. } = diagnosis.error;
-        match diagnosis.cause {
+        let ProgramError {
+            line,
+            message,
+            cause,
+            ..
+        } = diagnosis.error;
+        match cause {
             ErrorCause::Engine => message,
             _ => format!("In one of the runs your program fails at line {line}: {message}"),
         }

@@ -72,28 +72,17 @@ pub struct ProgramError {
     /// Whether the message ends in advice about a slip. Only the engine's own caller needs this.
     #[serde(skip)]
     pub has_advice: bool,
+    /// Whether the program, a limit or the engine is to blame. No verdict may be based on a
+    /// breakdown of the engine. Only the engine's own caller needs this.
+    #[serde(skip)]
+    pub cause: ErrorCause,
 }
 
-impl ProgramError {
-    /// How the message begins when the engine itself has broken down.
-    pub const ENGINE_FAULT: &str =
-        "The Python engine failed. This is a fault in Faultline, not in your program";
-
-    /// Whether the engine itself failed. That says nothing about the program, so no verdict may be
-    /// based on such an error.
-    ///
-    /// This is for callers that have only the error, and goes by its message.
-    pub fn is_engine_fault(&self) -> bool {
-        // Faultline's own engine reports an `ErrorCause`, and does not depend on this wording.
-        self.message.starts_with(Self::ENGINE_FAULT)
-    }
-}
-
-/// The reason why a program ended. [`ProgramError`] is a stored type, and cannot carry this itself.
-#[doc(hidden)]
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+/// The reason why a program ended.
+#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum ErrorCause {
     /// A mistake of its own.
+    #[default]
     Program,
     /// A breakdown of the engine.
     Engine,
@@ -160,25 +149,6 @@ pub trait Runner {
     #[doc(hidden)]
     fn slip_behind(&self, _recording: &RecordingRequest, _steps: u64) -> Option<crate::slip::Slip> {
         None
-    }
-
-    /// Like [`run`](Self::run), but also returns the cause of an error.
-    #[doc(hidden)]
-    fn run_or_diagnose(
-        &self,
-        recording: &RecordingRequest,
-        steps: u64,
-        work: &mut dyn FnMut(&mut Lab),
-    ) -> Result<(), (ProgramError, ErrorCause)> {
-        // A runner from outside this project can report an engine failure only through the error's
-        // message.
-        self.run(recording, steps, work).map_err(|error| {
-            if error.is_engine_fault() {
-                (error, ErrorCause::Engine)
-            } else {
-                (error, ErrorCause::Program)
-            }
-        })
     }
 }
 

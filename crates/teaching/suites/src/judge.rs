@@ -73,7 +73,7 @@ impl Subject {
         let mut is_cut_short = false;
         let mut names = Vec::new();
         let mut messages = 0;
-        let result = runner.run_or_diagnose(&request, self.suite.steps, &mut |lab| {
+        let result = runner.run(&request, self.suite.steps, &mut |lab| {
             has_started = true;
             if let Some((search, attempt)) = self.suite.search.as_ref().zip(attempt) {
                 inject_random_faults(lab, &search.faults, attempt, until, EVENTS_MAX);
@@ -127,16 +127,19 @@ impl Subject {
             if is_finished {
                 Ok(())
             } else {
-                Err((too_many_events(), ErrorCause::Events))
+                Err(too_many_events())
             }
         });
-        let is_exhausted = result.as_ref().is_err_and(|(_, cause)| {
+        let is_exhausted = result.as_ref().is_err_and(|error| {
             use ErrorCause::{CallSteps, Events, Memory, RunSteps, Runaway};
-            matches!(cause, CallSteps | RunSteps | Memory | Events | Runaway)
+            matches!(
+                error.cause,
+                CallSteps | RunSteps | Memory | Events | Runaway
+            )
         });
         let names = Names(&names);
         let mut findings: Vec<_> = match result {
-            Err((error, cause)) => {
+            Err(error @ ProgramError { cause, .. }) => {
                 let mut violation = Violation::new(with_stop(&error.message))
                     .on_line(Some(error.line).filter(|line| *line > 0));
                 violation.is_undecided = cause == ErrorCause::Engine;
@@ -271,6 +274,7 @@ impl Subject {
 fn too_many_events() -> ProgramError {
     ProgramError {
         message: format!("The run takes more than {} events", grouped(EVENTS_MAX)),
+        cause: ErrorCause::Events,
         ..ProgramError::default()
     }
 }

@@ -84,14 +84,14 @@ impl Advised {
     /// if any.
     pub fn tried(
         self,
-        mut run: impl FnMut(&str) -> Option<(ProgramError, ErrorCause)>,
+        mut run: impl FnMut(&str) -> Option<ProgramError>,
     ) -> (CodeError, Option<Slip>) {
         for (error, repair) in self.candidates {
             let remaining = repair.slip.repaired.as_deref().and_then(&mut run);
             // A repair still counts if the program then fails somewhere else, which suggests a
             // second slip.
-            let is_elsewhere = |(other, cause): (ProgramError, ErrorCause)| {
-                cause == ErrorCause::Program
+            let is_elsewhere = |other: ProgramError| {
+                other.cause == ErrorCause::Program
                     && !error.trace.is_empty()
                     && (other.traceback.is_empty() || !repair.lines.contains(&other.line))
             };
@@ -120,6 +120,7 @@ fn with_advice(mut fault: CodeError, cause: &Cause, text: &Text) -> CodeError {
     CodeError {
         trace: fault.trace,
         printed: fault.printed,
+        cause: fault.cause,
         has_advice: true,
         ..text.fault(fault.kind, cause.place, fault.message)
     }

@@ -104,7 +104,7 @@ impl Python<'_> {
                 if let Some(diagnosis) = &attempt.diagnosis {
                     let at = attempt.reading.as_ref()?.at;
                     let is_repeatable =
-                        !matches!(diagnosis.cause, ErrorCause::Engine | ErrorCause::Time);
+                        !matches!(diagnosis.error.cause, ErrorCause::Engine | ErrorCause::Time);
                     if at == Time::ZERO || attempt.failed_in? == Origin::Batch || !is_repeatable {
                         return None;
                     }

@@ -160,7 +160,7 @@ fn compiled(text: &Py<PyStr>, mode: Mode, vm: &VirtualMachine) -> PyResult {
         Ok(code) => Ok(vm.ctx.new_code(code).into()),
         Err(error) if error.kind == Kind::Stopped => {
             let trip = meter::Trip {
-                cause: error.kind.default_cause(),
+                cause: error.cause,
                 ..meter::Trip::here(error.kind, error.message, vm)
             };
             Err(meter::trip_with(trip, vm))

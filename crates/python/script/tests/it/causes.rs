@@ -1,6 +1,6 @@
 //! An error's cause is what happened, whatever its message says.
 
-use faultline_run::{ErrorCause, ProgramError, RecordingPane, RecordingRequest, Runner};
+use faultline_run::{ErrorCause, RecordingPane, RecordingRequest, Runner};
 use faultline_script::{Limits, Python};
 use faultline_systems::sharding;
 
@@ -23,9 +23,9 @@ fn cause(code: &str) -> ErrorCause {
         protocol: String::new(),
     };
     python
-        .run_or_diagnose(&request, 200_000, &mut |_| {})
+        .run(&request, 200_000, &mut |_| {})
         .unwrap_err()
-        .1
+        .cause
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn a_limit_is_the_cause_of_its_own_error_only() {
 fn an_exception_cannot_pose_as_a_limit_or_an_engine_failure() {
     for name in [
         "this exceeds the memory limit of 4 MB",
-        ProgramError::ENGINE_FAULT,
+        "The Python engine failed. This is a fault in Faultline, not in your program",
     ] {
         let code = format!("raise type({name:?}, (Exception,), {{}})()");
         assert_eq!(cause(&code), ErrorCause::Program, "{name}");

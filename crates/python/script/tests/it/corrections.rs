@@ -3,7 +3,7 @@
 use std::fs;
 use std::rc::Rc;
 
-use faultline_run::ProgramError;
+use faultline_run::{ErrorCause, ProgramError};
 use faultline_script::Limits;
 
 use crate::limits::run;
@@ -110,7 +110,7 @@ fn a_panic_is_an_engine_error_and_the_next_program_still_runs() {
     };
     let text = "def hash(key):\n    print('before')\n    while True:\n        pass\n";
     let error = ProgramError::from(run(text, &limits).0.unwrap_err());
-    assert!(error.is_engine_fault(), "{error}");
+    assert_eq!(error.cause, ErrorCause::Engine, "{error}");
     assert!(error.message.contains("a broken clock"), "{error}");
     assert_eq!((error.line, error.printed), (3, vec!["before".to_owned()]));
     assert_eq!(printed("print(sorted([2, 1]))"), ["[1, 2]"]);
@@ -118,12 +118,15 @@ fn a_panic_is_an_engine_error_and_the_next_program_still_runs() {
 
 #[test]
 fn a_program_cannot_disguise_its_error_as_an_engine_error() {
-    let name = ProgramError::ENGINE_FAULT;
+    let name = "The Python engine failed. This is a fault in Faultline, not in your program";
     let error = output(
         "test.py",
         &format!("raise type({name:?}, (Exception,), {{}})"),
     );
-    assert!(!ProgramError::from(error.unwrap_err()).is_engine_fault());
+    assert_eq!(
+        ProgramError::from(error.unwrap_err()).cause,
+        ErrorCause::Program
+    );
 }
 
 #[test]

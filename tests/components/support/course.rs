@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use faultline_compiler::Selection;
 use faultline_curriculum::Course;
-use faultline_lessons::{Playgrounds, page_files_of};
+use faultline_lessons::{Playgrounds, page_files};
 use wasm_bindgen_futures::JsFuture;
 
 use super::browser::{link_style, serve};
@@ -90,7 +90,7 @@ pub async fn install() -> &'static Course {
     }
     let selection = selection();
     let course = selection.compile().expect("the lessons should compile");
-    for (name, bytes) in page_files_of(&selection, &course, &Playgrounds::new()) {
+    for (name, bytes) in page_files(&selection, &course, &Playgrounds::new()) {
         serve(&format!("/course/{name}"), &bytes);
     }
     for (id, href) in STYLES {

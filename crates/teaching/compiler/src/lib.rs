@@ -95,16 +95,7 @@ pub fn compile(files: &Files) -> Result<Course, Vec<Diagnostic>> {
 /// playing each lesson's steps in order. Lessons with code are played only if `engine` is given.
 /// Wherever the learner must write code, the starter code must fail and the solution must pass.
 pub fn lint(files: &Files, engine: Option<&dyn Engine>) -> Vec<Diagnostic> {
-    lint_watching(files, engine, &mut |_| {})
-}
-
-/// Like [`lint`], but calls `watch` with the session at the start of each step that it plays.
-pub fn lint_watching(
-    files: &Files,
-    engine: Option<&dyn Engine>,
-    watch: &mut dyn FnMut(&Session),
-) -> Vec<Diagnostic> {
-    lint_scenes(files, engine, &mut |scene| watch(scene.session))
+    lint_scenes(files, engine, &mut |_| {})
 }
 
 /// [`lint`], calling back with the picture of every step that it plays.
@@ -151,7 +142,7 @@ impl Selection {
         self.lint_watching(is_wanted, engine, &mut |_| {})
     }
 
-    /// As [`lint_watching`], but plays only the lessons whose slugs are wanted.
+    /// As [`Self::lint`], but calls `watch` with the session at the start of each step that it plays.
     #[doc(hidden)]
     pub fn lint_watching(
         &self,

@@ -16,20 +16,23 @@ impl Selection {
             let goals = goals_of(&self.files, lesson).into_iter();
             let questions = lesson.questions.iter();
             let is_optional = (file.optional.iter()).any(|slug| *slug.get_ref() == lesson.slug);
-            let mut outline = LessonOutline::new(
-                lesson,
+            LessonOutline {
+                slug: lesson.slug.clone(),
+                subtitle: lesson.subtitle.clone(),
                 is_optional,
-                goals.map(|goal| outline_of(&goal)).collect(),
-                questions.map(|question| question.id.clone()).collect(),
-                incidents_about(&self.files, &lesson.slug),
-            );
-            outline.briefs = debriefs.about(&lesson.slug);
-            outline.has_practice = practice_of(&self.files, lesson).is_some();
-            outline
+                goals: goals.map(|goal| outline_of(&goal)).collect(),
+                questions: questions.map(|question| question.id.clone()).collect(),
+                incidents: incidents_about(&self.files, &lesson.slug),
+                briefs: debriefs.about(&lesson.slug),
+                has_practice: practice_of(&self.files, lesson).is_some(),
+            }
         };
         let featured = (file.featured.iter())
             .map(|slug| slug.get_ref().clone())
             .filter(|slug| course.lesson(slug).is_some());
-        Outline::new(featured.collect(), course.syllabus().map(lesson).collect())
+        Outline {
+            featured: featured.collect(),
+            lessons: course.syllabus().map(lesson).collect(),
+        }
     }
 }

@@ -68,7 +68,7 @@ pub mod address {
 #[cfg(feature = "stories")]
 pub mod author {
     pub use faultline_compiler::{
-        Selection, compile, lint, lint_watching, migrate, screens, still, sweeps_of, title_problem,
+        Selection, compile, lint, migrate, screens, still, sweeps_of, title_problem,
     };
     #[cfg(feature = "author")]
     #[doc(hidden)]

@@ -8,7 +8,6 @@ use crate::prose::Link;
 
 /// The outline of a course.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Outline {
     /// The slugs of the lessons that the home page offers first.
     pub featured: Vec<String>,
@@ -18,7 +17,6 @@ pub struct Outline {
 
 /// The outline of a lesson.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct LessonOutline {
     /// Its folder's name.
     pub slug: String,
@@ -44,7 +42,6 @@ pub struct LessonOutline {
 
 /// A goal's entry in a list.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct GoalOutline {
     /// Its step's id, or a challenge's own.
     pub id: String,
@@ -54,41 +51,7 @@ pub struct GoalOutline {
     pub puzzle: Option<String>,
 }
 
-impl GoalOutline {
-    #[doc(hidden)]
-    pub fn new(id: String, title: String, puzzle: Option<String>) -> Self {
-        Self { id, title, puzzle }
-    }
-}
-
-impl LessonOutline {
-    #[doc(hidden)]
-    pub fn new(
-        lesson: &Lesson,
-        is_optional: bool,
-        goals: Vec<GoalOutline>,
-        questions: Vec<String>,
-        incidents: Vec<Link>,
-    ) -> Self {
-        Self {
-            slug: lesson.slug.clone(),
-            subtitle: lesson.subtitle.clone(),
-            is_optional,
-            goals,
-            questions,
-            incidents,
-            briefs: Vec::new(),
-            has_practice: false,
-        }
-    }
-}
-
 impl Outline {
-    #[doc(hidden)]
-    pub fn new(featured: Vec<String>, lessons: Vec<LessonOutline>) -> Self {
-        Self { featured, lessons }
-    }
-
     /// The lesson with this slug.
     pub fn lesson(&self, slug: &str) -> Option<&LessonOutline> {
         self.lessons.iter().find(|lesson| lesson.slug == slug)

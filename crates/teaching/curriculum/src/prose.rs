@@ -81,7 +81,6 @@ impl Inline {
 
 /// A titled link.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Link {
     /// A lesson's slug, or an `https://` address.
     pub to: String,

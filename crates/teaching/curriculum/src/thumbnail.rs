@@ -10,7 +10,7 @@ pub const FILE: &str = "thumbnail.svg";
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[allow(
     clippy::large_enum_variant,
-    reason = "boxing would change a released variant"
+    reason = "a course has only one for each lesson"
 )]
 pub enum Thumbnail {
     /// The text of the lesson's [`FILE`].

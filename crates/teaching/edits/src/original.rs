@@ -218,5 +218,9 @@ pub fn outline_of(goal: &Goal) -> GoalOutline {
     let heading = goal.title.trim_end_matches('.');
     let task = heading.strip_prefix("Your turn: ");
     let title = task.map_or_else(|| heading.to_owned(), capitalised);
-    GoalOutline::new(goal.id.clone(), title, goal.puzzle.clone())
+    GoalOutline {
+        id: goal.id.clone(),
+        title,
+        puzzle: goal.puzzle.clone(),
+    }
 }

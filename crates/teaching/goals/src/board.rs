@@ -5,7 +5,6 @@ use faultline_view::{Topology, push_message_id};
 
 /// The state of an attempt at the cursor: its checklist, the available moves and any verdict.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Board {
     /// The conditions to meet, or the decisions to make.
     pub checklist: Vec<Line>,
@@ -42,7 +41,6 @@ pub struct Board {
 /// A decision with its answers, for a presenter.
 #[derive(Clone, Debug, PartialEq)]
 #[doc(hidden)]
-#[non_exhaustive]
 pub struct Decision {
     /// The number of earlier decisions.
     pub index: usize,
@@ -63,7 +61,6 @@ impl Board {
 
 /// An item of the checklist.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Line {
     /// The requirement, in words.
     pub says: String,
@@ -82,7 +79,6 @@ impl Line {
 
 /// The status of an item of the checklist.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-#[non_exhaustive]
 pub enum Mark {
     /// It may still be met.
     Open,
@@ -113,7 +109,6 @@ impl Mark {
 
 /// The outcome of an attempt or of one decision.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Verdict {
     /// Whether it succeeded.
     pub is_won: bool,
@@ -136,7 +131,6 @@ impl Verdict {
 
 /// A move that can be made now.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Offer {
     /// The thing that is clicked to make the move.
     pub subject: Subject,
@@ -152,7 +146,6 @@ pub struct Offer {
 
 /// The target of a move.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Subject {
     /// Nothing in particular: the move is a button.
     System,
@@ -195,7 +188,6 @@ impl Subject {
 
 /// A setting to choose.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Dial {
     /// The setting's name.
     pub label: String,
@@ -207,7 +199,6 @@ pub struct Dial {
 
 /// A chart of results against a goal's only setting.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Chart {
     /// The name of the measured quantity.
     pub label: String,

@@ -102,7 +102,6 @@ pub struct Goal {
 /// The kind of a goal, by what the learner does in it.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Kind {
     /// Acts on nodes and messages.
     Break,

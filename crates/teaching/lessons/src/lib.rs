@@ -1,17 +1,17 @@
 //! Reading a lessons folder from the disk, and compiling it for the page.
 //!
-//! [`read_folder`] loads a folder's text files, and `faultline_course::compile` turns them into a
+//! [`read_folder`] loads a folder's text files, and the compiler turns them into a
 //! course. [`page_files()`] then produces the contents of a site's `course` folder, which the page
 //! fetches instead of parsing TOML and Markdown.
 //!
 //! ```no_run
 //! use std::path::Path;
 //!
-//! # use faultline_compiler::compile;
+//! use faultline_compiler::Selection;
 //! use faultline_lessons::{page_files, playgrounds, read_folder};
 //!
-//! let sources = read_folder(Path::new("lessons"))?;
-//! let course = compile(&sources).expect("the lessons have no errors");
+//! let sources = Selection::new(read_folder(Path::new("lessons"))?, Default::default());
+//! let course = sources.compile().expect("the lessons have no errors");
 //! for (name, bytes) in page_files(&sources, &course, &playgrounds()) {
 //!     println!("course/{name}: {} bytes", bytes.len());
 //! }
@@ -34,7 +34,7 @@ use faultline_parser::Files;
 use faultline_run::format::text;
 
 use disk::{Disk, Entry, FileSystem};
-pub use page_files::{page_files, page_files_of};
+pub use page_files::page_files;
 pub use playgrounds::{Playgrounds, playgrounds};
 
 /// The suffix that `faultline migrate` appends to the names of the originals, which are then

@@ -27,24 +27,13 @@ use std::collections::BTreeMap;
 
 use faultline_compiler::{Selection, as_shown, goals_of, incident_of, practice_of, sweeps_of};
 use faultline_curriculum::{Course, Lesson, plain};
-use faultline_parser::Files;
 use faultline_reader::search::Corpus;
 
 use crate::{Playgrounds, thumbnail};
 
-/// The contents of a site's `course` folder by name, for a course and the files that it was
+/// The contents of a site's `course` folder by name, for a course and the selection that it was
 /// compiled from.
 pub fn page_files(
-    sources: &Files,
-    course: &Course,
-    playgrounds: &Playgrounds,
-) -> BTreeMap<String, Vec<u8>> {
-    let selection = Selection::new(sources.clone(), Files::new());
-    page_files_of(&selection, course, playgrounds)
-}
-
-/// As [`page_files`], for a course that may take lessons and terms from the built-in one.
-pub fn page_files_of(
     selection: &Selection,
     course: &Course,
     playgrounds: &Playgrounds,

@@ -24,10 +24,13 @@ struct Stored {
 /// Turns a step's prediction into a standalone question. The review shows no stage, so the question
 /// includes the step's whole narration.
 pub fn question_of(step: &Step) -> Question {
-    let ask = plain(&step.say).trim().replace(PART_BREAK, " ");
-    let id = format!("step-{}", step.id);
-    let options = step.options.clone();
-    Question::new(id, ask, options, step.answer, plain(&step.feedback))
+    Question {
+        id: format!("step-{}", step.id),
+        ask: plain(&step.say).trim().replace(PART_BREAK, " "),
+        options: step.options.clone(),
+        answer: step.answer,
+        why: plain(&step.feedback),
+    }
 }
 
 /// Keeps a question, in place of an earlier wording of it.
@@ -69,7 +72,13 @@ pub(crate) fn all(store: &dyn Store) -> Vec<(String, Question)> {
         is_valid.then(|| {
             (
                 slug.to_owned(),
-                Question::new(id.to_owned(), ask, options, answer, why),
+                Question {
+                    id: id.to_owned(),
+                    ask,
+                    options,
+                    answer,
+                    why,
+                },
             )
         })
     };

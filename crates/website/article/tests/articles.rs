@@ -231,7 +231,8 @@ fn the_gallery_has_the_site_menu_and_a_picture_that_exists_for_every_lesson() {
     let (_, page) = Edition::new(&course, None).index();
     let page = String::from_utf8(page).unwrap();
     assert_has(&page, &["<a href=\"../read/\" aria-current=\"page\">"]);
-    let site = faultline_lessons::page_files(&files, &course, &Default::default());
+    let selection = faultline_compiler::Selection::new(files.clone(), Default::default());
+    let site = faultline_lessons::page_files(&selection, &course, &Default::default());
     let pictures: Vec<_> = page.split("src=\"../course/").skip(1).collect();
     assert_eq!(pictures.len(), course.lessons.len());
     for picture in pictures {

@@ -7,7 +7,7 @@ use faultline_article::Edition;
 use faultline_compiler::{Selection, edits_of, wants_no_solutions};
 use faultline_curriculum::{Course, Lesson};
 use faultline_edits::Edits;
-use faultline_lessons::{Playgrounds, page_files_of, playgrounds};
+use faultline_lessons::{Playgrounds, page_files, playgrounds};
 use faultline_run::{RunError, Runner};
 use faultline_systems::text::listed;
 #[cfg(not(target_arch = "wasm32"))]
@@ -158,7 +158,7 @@ impl Assembly {
         title: Option<String>,
         playgrounds: &Playgrounds,
     ) -> Self {
-        let mut files = page_files_of(selection, &course, playgrounds);
+        let mut files = page_files(selection, &course, playgrounds);
         files.extend([opening::pages(&course)]);
         let index = Edition::new(&course, title.as_deref()).index();
         Self {

@@ -11,7 +11,6 @@ pub const TOO_MUCH_RETURNED: &str = "use too much memory: return less data";
 
 /// A limit on a whole run, as opposed to one call or one value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Exceeded {
     /// The wall clock.
     Time,

@@ -17,7 +17,6 @@ type Stored = [String; 3];
 
 /// Why a run did not pass. It comes from a link, so it is only ever shown as text.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Feedback {
     /// The scenario's name.
     pub scenario: String,

@@ -193,8 +193,11 @@ fn the_time_left_leaves_out_the_steps_that_are_done() {
 fn optional_goals_are_counted_separately() {
     let balancing = lesson("03-balancing");
     let deeper = &balancing.steps.last().unwrap().id;
-    let goals = ["overloaded", deeper, "a-challenge"]
-        .map(|id| GoalOutline::new(id.to_owned(), String::new(), None));
+    let goals = ["overloaded", deeper, "a-challenge"].map(|id| GoalOutline {
+        id: id.to_owned(),
+        title: String::new(),
+        puzzle: None,
+    });
     let standing = |steps, solved: &[&str]| {
         let progress = progress_through(&[("03-balancing", steps)]);
         journey(&progress, "").goals_summary(balancing, &goals, |id| solved.contains(&id))

@@ -9,7 +9,13 @@ use crate::support::COURSE;
 /// A question whose third option is right.
 fn question() -> Question {
     let options = ["2", "3", "4", "5"].map(str::to_owned).to_vec();
-    Question::new("r".into(), "R?".into(), options, 2, "Overlap.".into())
+    Question {
+        id: "r".into(),
+        ask: "R?".into(),
+        options,
+        answer: 2,
+        why: "Overlap.".into(),
+    }
 }
 
 #[test]

@@ -210,7 +210,10 @@ fn a_course_of_other_lessons_gets_its_featured_ones_or_no_tour() {
     assert_eq!(first(&partial, &plain), None);
 
     let featured = ["17-agreement", "06-quorums"];
-    let outline_with_featured = Outline::new(featured.map(str::to_owned).into(), Vec::new());
+    let outline_with_featured = Outline {
+        featured: featured.map(str::to_owned).into(),
+        lessons: Vec::new(),
+    };
     assert_eq!(tour::lessons(&partial, &outline_with_featured), featured);
     assert_eq!(first(&partial, &outline_with_featured), Some("quorum"));
     assert_eq!(tour::demo_of(&partial, "17-agreement"), None);

@@ -225,14 +225,12 @@ fn a_question_that_was_missed_in_a_copy_is_reviewed_in_the_instructors_words() {
         ),
     ]);
     let options = vec!["6".to_owned(), "8".to_owned()];
-    let question = |id: &str| {
-        Question::new(
-            id.to_owned(),
-            "¿2*4?".to_owned(),
-            options.clone(),
-            1,
-            "Así.".to_owned(),
-        )
+    let question = |id: &str| Question {
+        id: id.to_owned(),
+        ask: "¿2*4?".to_owned(),
+        options: options.clone(),
+        answer: 1,
+        why: "Así.".to_owned(),
     };
     missed::keep(&there, SLUG, &question("b")).unwrap();
     let here = Memory::with(&[]);

@@ -213,6 +213,8 @@ fn row(goal: &Goal, result: AttemptResult) -> Row {
         expected: goal.title.clone(),
         found: result.found,
         has_advice: false,
+        evidence: None,
+        shows_at: 0,
         at_ms: result.at_ms,
         line: None,
         traceback: Vec::new(),

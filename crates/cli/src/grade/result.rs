@@ -68,8 +68,12 @@ impl Grade {
     pub fn tested(name: String, mut report: Report, site: &str) -> Self {
         let site = site.split('#').next().unwrap_or_default();
         let failures = report.rows.iter_mut().flat_map(|row| &mut row.failure);
-        for link in failures.flat_map(|failure| &mut failure.link) {
-            link.insert_str(0, site);
+        for failure in failures {
+            // Only the page can show evidence.
+            failure.evidence = None;
+            if let Some(link) = &mut failure.link {
+                link.insert_str(0, site);
+            }
         }
         let (runs_passed, runs) = report.score();
         let worst = report.worst().map(|(row, _)| &row.id);

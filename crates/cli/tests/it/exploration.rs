@@ -202,7 +202,7 @@ fn an_explored_failure_fails_its_retest_until_the_program_is_fixed() {
             let suite = course.lessons[0].suite("write").unwrap();
             retest(suite, row["name"].as_str().unwrap(), &request, &engine()).unwrap()
         };
-        let retested = retest_with(code).unwrap().failure;
+        let retested = retest_with(code).unwrap();
         assert_eq!(retested.at_ms, row["failure"]["at_ms"]);
         assert_eq!(retested.found, row["failure"]["found"]);
         assert_eq!(retest_with(SOLUTION), None);

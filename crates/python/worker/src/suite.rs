@@ -24,11 +24,6 @@ pub fn test(suite: &str, code: &str, report: &Function, heartbeat: Function) -> 
     loop {
         let results = testing.report();
         let mut json = serde_json::to_value(&results).map_err(|why| why.to_string())?;
-        for row in 0..results.rows.len() {
-            if let Some(evidence) = testing.evidence(row) {
-                json["rows"][row]["failure"]["evidence"] = serde_json::json!(evidence);
-            }
-        }
         if results.verdict == Verdict::Passed {
             json["untested_lines"] = coverage.untested_lines().into();
         }
@@ -52,9 +47,9 @@ pub fn retest(
     heartbeat: Function,
 ) -> Result<String, String> {
     let request = postcard::from_bytes(request).map_err(|why| why.to_string())?;
-    let finding = faultline_suites::retest(load(suite)?, scenario, &request, &engine(heartbeat))
+    let failure = faultline_suites::retest(load(suite)?, scenario, &request, &engine(heartbeat))
         .map_err(|why| why.to_string())?;
-    serde_json::to_string(&finding).map_err(|why| why.to_string())
+    serde_json::to_string(&failure).map_err(|why| why.to_string())
 }
 
 fn load(suite: &str) -> Result<Suite, String> {

@@ -20,7 +20,7 @@ use crate::check::Comparison;
 
 pub use feedback::Feedback;
 pub use options::Options;
-pub use report::{Failure, Report, Row, Verdict};
+pub use report::{Evidence, Failure, Report, Row, Verdict};
 pub use values::{Commands, Value};
 
 /// The id of the row for the fault search.

@@ -156,7 +156,7 @@ impl Adviser {
         let advice = format!(" {}", with_stop(&trial.slip.advice));
         let has_passed = |run: &PlannedRun| run.verdict(rows) == Some(Verdict::Passed);
         let (planned, outcome) = self.run_trial(&trial, runner, subject, rows)?;
-        let has_failed = !outcome.findings.is_empty();
+        let has_failed = !outcome.failures.is_empty();
         let replacement = if has_failed && planned.is_some_and(has_passed) {
             String::new()
         } else {
@@ -225,7 +225,7 @@ impl Adviser {
         let mut trial = (self.trial.take()).or_else(|| self.next_suspect(runner, subject))?;
         let (.., failure) = self.failed.as_ref()?;
         let (planned, outcome) = self.run_trial(&trial, runner, subject, rows)?;
-        if let Some(other) = outcome.findings.first().map(|finding| &finding.failure) {
+        if let Some(other) = outcome.failures.first() {
             if trial.is_trying_control {
                 // The control has failed, as it should.
                 trial.slip.controls.pop();
@@ -348,7 +348,7 @@ impl PlannedRun {
                 let learner_code = subject.code.clone();
                 !self
                     .execute(runner, subject, rows, &learner_code)
-                    .findings
+                    .failures
                     .is_empty()
             }
         }

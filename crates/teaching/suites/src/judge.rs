@@ -12,10 +12,9 @@ use faultline_systems::text::grouped;
 use faultline_systems::{Lab, find, hosted};
 
 use crate::case::Case;
-use crate::evidence::{Evidence, Finding};
 use crate::requirement::check;
 use crate::timeline::CaseEvent;
-use crate::{occasion, omitted, runaway};
+use crate::{evidence, occasion, omitted, runaway};
 
 /// The most simulation events allowed in one run.
 pub(crate) const EVENTS_MAX: u64 = 5_000_000;
@@ -30,7 +29,7 @@ pub(crate) struct Subject {
 /// The result of one run.
 pub(crate) struct Outcome {
     /// The run's failures, the most serious first; empty if it passed.
-    pub findings: Vec<Finding>,
+    pub failures: Vec<Failure>,
     /// Whether the program got as far as starting a run.
     pub has_started: bool,
     /// Whether the program's messages or timers multiplied, or it reached the limit on steps,
@@ -138,7 +137,7 @@ impl Subject {
             )
         });
         let names = Names(&names);
-        let mut findings: Vec<_> = match result {
+        let mut failures: Vec<_> = match result {
             Err(error @ ProgramError { cause, .. }) => {
                 let mut violation = Violation::new(with_stop(&error.message))
                     .on_line(Some(error.line).filter(|line| *line > 0));
@@ -152,20 +151,20 @@ impl Subject {
                     (violation, has_advice) = self.locate(runner, case, violation, &error);
                 }
                 let expected = "The program runs without errors.";
-                let mut finding = self.finding(case, Kind::Error, expected, violation, names);
-                finding.failure.traceback = error.traceback;
-                finding.failure.has_advice = has_advice;
-                vec![finding]
+                let mut failure = self.failure(case, Kind::Error, expected, violation, names);
+                failure.traceback = error.traceback;
+                failure.has_advice = has_advice;
+                vec![failure]
             }
             Ok(()) => (violations.into_iter())
                 .map(|(violated, violation)| {
-                    self.finding(case, violated.kind, &violated.text, violation, names)
+                    self.failure(case, violated.kind, &violated.text, violation, names)
                 })
                 .collect(),
         };
-        findings.sort_by_key(|finding| finding.failure.rank());
+        failures.sort_by_key(Failure::rank);
         let mut has_run_away = false;
-        if let Some(Finding { failure, .. }) = findings.first_mut()
+        if let Some(failure) = failures.first_mut()
             && failure.verdict == Verdict::Failed
             && has_started
         {
@@ -178,7 +177,7 @@ impl Subject {
             }
         }
         Outcome {
-            findings,
+            failures,
             has_started,
             is_exhausted: is_exhausted || has_run_away,
             messages,
@@ -224,15 +223,15 @@ impl Subject {
         (violation, error.has_advice)
     }
 
-    fn finding(
+    fn failure(
         &self,
         case: &Case,
         kind: Kind,
         expected: &str,
         violation: Violation,
         names: Names,
-    ) -> Finding {
-        let evidence = Evidence::new(&violation, names, case.until);
+    ) -> Failure {
+        let evidence = evidence::of(&violation, names, case.until);
         // Rounded up, so that the event has happened by the reported time.
         let [at, shows_at] = [evidence.at, violation.at.map_or(case.until, Time::as_nanos)]
             .map(|at| at.next_multiple_of(MILLISECOND_NS));
@@ -246,7 +245,7 @@ impl Subject {
                 command.text.clone(),
             )
         };
-        let failure = Failure {
+        Failure {
             verdict: if violation.is_undecided {
                 Verdict::Undecided
             } else {
@@ -262,10 +261,7 @@ impl Subject {
             schedule: run.commands.iter().map(timed).collect(),
             link: fragment::of_run(&run).ok(),
             has_advice: false,
-        };
-        Finding {
-            failure,
-            evidence,
+            evidence: Some(evidence),
             shows_at,
         }
     }

@@ -26,7 +26,6 @@ mod testing;
 mod timeline;
 
 pub use case::Case;
-pub use evidence::{Evidence, Finding};
 pub use exploration::{Exploration, ExplorationError, is_exploration};
 pub use faultline_systems::checker::StageView;
 pub use retest::{RetestError, retest};

@@ -2,14 +2,13 @@
 
 use std::cmp::Reverse;
 
-use faultline_curriculum::suite::{Scenario, Suite};
+use faultline_curriculum::suite::{Failure, Scenario, Suite};
 use faultline_run::{RecordingRequest, RunError, Runner, TimedCommand};
 use faultline_sim::{Fault, MessageAction, Time};
 use faultline_systems::commands::Names;
 use faultline_systems::{Lab, registry};
 
 use crate::case::Case;
-use crate::evidence::Finding;
 use crate::judge::{EVENTS_MAX, Subject};
 
 /// Why a case cannot be judged.
@@ -40,7 +39,7 @@ pub fn retest(
     scenario: &str,
     request: &RecordingRequest,
     runner: &dyn Runner,
-) -> Result<Option<Finding>, RetestError> {
+) -> Result<Option<Failure>, RetestError> {
     if request.system != suite.system || request.panes.len() != 1 {
         return Err(RetestError::OtherRun);
     }
@@ -58,13 +57,13 @@ pub fn retest(
         // the program, so that such a command is reported as `Invalid` instead.
         request.start(registry(), 0, None)?;
     }
-    let finding = outcome.findings.into_iter().next();
-    if finding.is_some() && planned.nemesis.is_some() && !outcome.is_exhausted {
+    let failure = outcome.failures.into_iter().next();
+    if failure.is_some() && planned.nemesis.is_some() && !outcome.is_exhausted {
         let scripted = planned.commands();
         let mut stray = None;
         let mut random = case.commands();
         random.retain(|command| !scripted.contains(command));
-        // Any error of the program is among the findings already.
+        // Any error of the program is among the failures already.
         let _ = runner.run(&request, subject.suite.steps, &mut |lab| {
             stray = random
                 .iter()
@@ -74,7 +73,7 @@ pub fn retest(
             return Err(RetestError::Outdated(command.text.clone()));
         }
     }
-    Ok(finding)
+    Ok(failure)
 }
 
 /// Finds the scenario with this name, and returns its ID and its case before shrinking. If several

@@ -1,9 +1,8 @@
 //! Removing the faults that a failure does not need, in the manner of delta debugging.
 
-use faultline_curriculum::suite::Kind;
+use faultline_curriculum::suite::{Failure, Kind};
 
 use crate::case::Case;
-use crate::evidence::Finding;
 use crate::timeline::CaseEvent;
 
 /// The most runs that shrinking one failure may take.
@@ -24,14 +23,14 @@ pub(crate) struct Shrinking {
 }
 
 impl Shrinking {
-    pub fn new(case: Case, finding: &Finding) -> Self {
+    pub fn new(case: Case, failure: &Failure) -> Self {
         let mut shrinking = Self {
             case,
-            kind: finding.failure.kind,
+            kind: failure.kind,
             from: 0,
             size: 0,
             runs: 0,
-            failed_at: Some(finding.shows_at),
+            failed_at: Some(failure.shows_at),
         };
         shrinking.size = shrinking.removable().len();
         shrinking

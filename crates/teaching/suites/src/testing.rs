@@ -2,12 +2,11 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use faultline_curriculum::suite::{Kind, Options, Report, Row, SEARCH, Suite, Verdict};
+use faultline_curriculum::suite::{Failure, Kind, Options, Report, Row, SEARCH, Suite, Verdict};
 use faultline_run::Runner;
 
 use crate::advice::Adviser;
 use crate::case::Case;
-use crate::evidence::{Evidence, Finding};
 use crate::exploration::Explorer;
 use crate::judge::{Outcome, Subject};
 use crate::shrink::Shrinking;
@@ -21,8 +20,6 @@ pub struct Testing {
     fail_fast: bool,
     adviser: Adviser,
     rows: Vec<Row>,
-    /// The evidence for each row's failure, by the row's index.
-    evidence: BTreeMap<usize, Evidence>,
     /// The runs still to be made, each with its row.
     queue: VecDeque<(usize, Case)>,
     /// The scenarios generated from `[suites.explore]`. Each gets its row once all earlier rows
@@ -101,7 +98,6 @@ impl Testing {
             explorers,
             exploration_ids,
             shrinking: None,
-            evidence: BTreeMap::new(),
         };
         testing.begin_exploring();
         Ok(testing)
@@ -162,12 +158,6 @@ impl Testing {
         }
     }
 
-    /// The evidence for the failure in the report's row with this index.
-    #[doc(hidden)]
-    pub fn evidence(&self, row: usize) -> Option<&Evidence> {
-        self.evidence.get(&row)
-    }
-
     fn test(&mut self, runner: &dyn Runner) -> bool {
         let Some((index, case, outcome)) = self.run_queued(runner).or_else(|| self.explore(runner))
         else {
@@ -209,32 +199,30 @@ impl Testing {
     fn record(&mut self, index: usize, case: Case, outcome: Outcome) {
         let row = &mut self.rows[index];
         for failure in outcome
-            .findings
+            .failures
             .iter()
-            .map(|finding| &finding.failure)
             .filter(|failure| failure.kind != Kind::Error)
         {
             worsen(&mut self.kinds, failure.kind, failure.verdict);
         }
-        let Some(finding) = outcome.findings.into_iter().next() else {
+        let Some(failure) = outcome.failures.into_iter().next() else {
             row.runs.push(Verdict::Passed);
             return;
         };
-        let failure = &finding.failure;
         row.runs.push(failure.verdict);
         // Do not look for advice on a failure that exploration found. Its faults are timed
         // precisely, so almost any edit can avoid them, and would then be mistaken for a repair.
         if !case.is_explored {
-            self.adviser.record_failure(index, &case, failure);
+            self.adviser.record_failure(index, &case, &failure);
         }
         let kind = failure.kind;
         let has_failed = failure.verdict == Verdict::Failed;
         let is_last = has_failed && self.fail_fast || !outcome.has_started || outcome.is_exhausted;
         if (row.failure.as_ref()).is_none_or(|known| failure.rank() < known.rank()) {
             if has_failed && !is_last {
-                self.shrinking = Some((index, Shrinking::new(case, &finding)));
+                self.shrinking = Some((index, Shrinking::new(case, &failure)));
             }
-            self.set_failure(index, finding);
+            row.failure = Some(failure);
         }
         // Drop the runs that are now pointless: more seeds would only repeat an error, and the
         // fault search has nothing to add to a safety violation.
@@ -255,25 +243,20 @@ impl Testing {
         };
         let row = &self.rows[index];
         let outcome = self.subject.run(runner, &row.id, &mut smaller, None);
-        let is_same_failure = |Finding { failure, .. }: &Finding| {
+        let is_same_failure = |failure: &Failure| {
             (row.failure.as_ref()).is_some_and(|known| {
                 known.rank() == failure.rank() && known.expected == failure.expected
             })
         };
         // The failure must still be the run's most serious one, or judging the shrunk case again
         // would report a different failure.
-        let finding = outcome.findings.into_iter().next().filter(is_same_failure);
-        shrinking.record_result(finding.is_some().then_some(smaller));
-        if let Some(finding) = finding {
-            self.set_failure(index, finding);
+        let failure = outcome.failures.into_iter().next().filter(is_same_failure);
+        shrinking.record_result(failure.is_some().then_some(smaller));
+        if failure.is_some() {
+            self.rows[index].failure = failure;
         }
         self.shrinking = Some((index, shrinking));
         true
-    }
-
-    fn set_failure(&mut self, row: usize, finding: Finding) {
-        self.rows[row].failure = Some(finding.failure);
-        self.evidence.insert(row, finding.evidence);
     }
 }
 

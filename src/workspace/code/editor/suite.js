@@ -24,7 +24,7 @@
  * @property {{ function: string, line: number }[]} traceback
  * @property {[string, string][]} schedule
  * @property {string | null} link
- * @property {object} [evidence] Where it can be seen; see `Evidence` in crates/teaching/suites.
+ * @property {object} [evidence] Where it can be seen; see `Evidence` in crates/teaching/curriculum.
  */
 /**
  * @typedef {object} Row

@@ -8,8 +8,9 @@ mod sweep;
 use faultline_course::recording::RecordingRequest;
 use faultline_course::suite::{Failure, Kind, Options, Suite, Testing};
 use faultline_course::{Address, Session};
+use faultline_curriculum::suite::Evidence;
 use faultline_sim::Time;
-use faultline_suites::{Evidence, StageView};
+use faultline_suites::StageView;
 use faultline_systems::MessageReport;
 use faultline_tapes::engine;
 
@@ -43,16 +44,11 @@ impl Failed {
         let mut testing = Testing::new(suite.clone(), code, options).unwrap();
         let report = testing.decide(&engine());
         let (row, failure) = report.worst().expect("the program fails");
-        let index = report
-            .rows
-            .iter()
-            .position(|other| other.id == row.id)
-            .unwrap();
         Self {
             suite: suite.clone(),
             scenario: row.name.clone(),
             failure: failure.clone(),
-            evidence: testing.evidence(index).unwrap().clone(),
+            evidence: failure.evidence.clone().unwrap(),
         }
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_run::StackFrame;
+use faultline_systems::checker::StageView;
 use serde::{Deserialize, Serialize};
 
 use super::Kind;
@@ -86,6 +87,36 @@ pub struct Failure {
     /// Whether `found` includes the engine's advice about an error. Only the suite needs this.
     #[serde(skip)]
     pub has_advice: bool,
+    /// Where the page's *Show me* button opens it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub evidence: Option<Evidence>,
+    /// When the violation becomes visible, in nanoseconds, which may be long after its cause. Only
+    /// the suite needs this.
+    #[serde(skip)]
+    pub shows_at: u64,
+}
+
+/// The request, node and moment that a failure names, and how to show them.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Evidence {
+    /// The exact time, in nanoseconds.
+    pub at: u64,
+    /// The end of the test's run, in nanoseconds.
+    pub until: u64,
+    /// The name of the node whose code should be looked at.
+    pub node: Option<String>,
+    /// The ID of the message concerned, as `Lab::message` takes it.
+    pub message: Option<String>,
+    /// The argument concerned, for a function that is called in batches, such as a hash.
+    pub key: Option<String>,
+    /// The name of a variable, in memory or on disk, that is worth comparing across the nodes.
+    pub variable: Option<String>,
+    /// The name of a variable of that node which holds a wrong value.
+    pub suspect: Option<String>,
+    /// The view that shows the failure; none to keep the view of the lesson's step.
+    pub view: Option<StageView>,
+    /// The labels that the stage should highlight, such as "value 17".
+    pub marks: Vec<String>,
 }
 
 impl Failure {

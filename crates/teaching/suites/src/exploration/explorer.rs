@@ -118,7 +118,7 @@ impl Explorer {
             _ => self.tally.pairs += 1,
         }
         trial.record_candidates(&faults, next_faults);
-        if !outcome.findings.is_empty() {
+        if !outcome.failures.is_empty() {
             self.trials.clear();
         } else if trial.is_over() {
             self.trials.pop_front();

@@ -1,8 +1,9 @@
 //! Retesting the shrunk run of a failed test, as the page does after the program is edited.
 
 use faultline_course::recording::RecordingRequest;
+use faultline_curriculum::suite::Failure;
 use faultline_sim::{Kind, Time};
-use faultline_suites::{Finding, RetestError, retest};
+use faultline_suites::{RetestError, retest};
 use faultline_systems::commands::Names;
 use faultline_tapes::engine;
 
@@ -15,7 +16,7 @@ const FORGETS: [&str; 2] = [
 ];
 
 impl Failed {
-    pub fn retest(&self, request: &RecordingRequest) -> Result<Option<Finding>, RetestError> {
+    pub fn retest(&self, request: &RecordingRequest) -> Result<Option<Failure>, RetestError> {
         retest(self.suite.clone(), &self.scenario, request, &engine())
     }
 }
@@ -36,8 +37,8 @@ fn a_case_fails_in_the_same_way_until_the_program_is_fixed() {
         };
         let again = failed.retest(&request).unwrap().expect(scenario);
         assert_eq!(
-            (&again.failure.found, &again.evidence),
-            (&failed.failure.found, &failed.evidence)
+            (&again.found, &again.evidence),
+            (&failed.failure.found, &failed.failure.evidence)
         );
         let json = serde_json::to_value(&again).unwrap();
         assert_eq!(

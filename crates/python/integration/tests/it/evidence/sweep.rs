@@ -1,7 +1,8 @@
 //! The evidence of every exercise's known wrong programs. `--nocapture` shows it as a table.
 
 use faultline_course::suite::Role;
-use faultline_suites::{Evidence, StageView};
+use faultline_curriculum::suite::Evidence;
+use faultline_suites::StageView;
 
 use super::Failed;
 use crate::shipped::course;
@@ -94,7 +95,7 @@ fn problems(failed: &Failed) -> Vec<&'static str> {
         ),
         (
             again.is_some_and(|again| {
-                again.failure.found == failure.found && again.evidence == *evidence
+                again.found == failure.found && again.evidence == failure.evidence
             }),
             "its link is judged differently",
         ),

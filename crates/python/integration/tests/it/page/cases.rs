@@ -211,10 +211,10 @@ fn a_failed_broadcast_test_highlights_the_value_that_was_lost() {
     let (_, rest) = failure.found.split_once("never received ").unwrap();
     let lost = format!("Value {},", rest.split_once('.').unwrap().0);
 
-    let found = testing.evidence(0).unwrap();
+    let found = failure.evidence.unwrap();
     let evidence = Evidence {
         at: found.at,
-        marks: found.marks.clone(),
+        marks: found.marks,
         ..Evidence::default()
     };
     let run = Tab::open(&failure.link.unwrap()).session().run();

@@ -2,11 +2,11 @@
 
 use std::process::Command;
 
-use faultline_course::ProgramError;
-
 use crate::grade::{SOLUTION, course};
 use crate::scratch::{Reply, Scratch};
 
+const ENGINE_FAULT: &str =
+    "The Python engine failed. This is a fault in Faultline, not in your program";
 /// Long enough for the engine to read its clock.
 const LOOP: &str = "for _ in range(1000):\n    pass\n";
 
@@ -29,7 +29,7 @@ fn run_check_and_node_name_the_line_and_exit_with_3() {
     let scratch = course("panic-run");
     for command in ["run 01-ids", "check lab", "node"] {
         let reply = call(&scratch, &format!("{command} --code unlucky.py"));
-        let expected = format!("error: unlucky.py:1:1: {}", ProgramError::ENGINE_FAULT);
+        let expected = format!("error: unlucky.py:1:1: {ENGINE_FAULT}");
         assert!(reply.err.starts_with(&expected), "{command}: {reply:?}");
         assert_eq!((reply.code, reply.err.lines().count()), (3, 1), "{reply:?}");
     }
@@ -44,8 +44,5 @@ fn grade_blames_the_engine_and_grades_the_other_hand_ins() {
     assert_eq!(right["verdict"], "passed");
     assert_eq!(unlucky["verdict"], "undecided");
     let grade_text = unlucky.to_string();
-    assert!(
-        grade_text.contains(ProgramError::ENGINE_FAULT),
-        "{grade_text}"
-    );
+    assert!(grade_text.contains(ENGINE_FAULT), "{grade_text}");
 }

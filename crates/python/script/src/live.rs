@@ -121,12 +121,7 @@ impl Live {
     ) -> Result<bool, ProgramError> {
         let reached = vm::exclusively(|| self.run(request, max_events));
         let reached = reached.map_err(|why| python.program_wide_error(why));
-        match self
-            .recorder
-            .fault
-            .take()
-            .map_or(reached, |failure| Err(*failure.error))
-        {
+        match self.recorder.fault.take().map_or(reached, Err) {
             Ok(is_complete) => Ok(is_complete),
             Err(mut failure) => {
                 (failure.printed, _) = self.recorder.end();

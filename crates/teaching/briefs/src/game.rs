@@ -112,8 +112,10 @@ impl Game for BriefGame {
     }
 
     fn board(&self, _: &dyn GoalSession) -> Board {
-        let mut board = Board::default();
-        board.checklist = self.brief.promises();
+        let mut board = Board {
+            checklist: self.brief.promises(),
+            ..Board::default()
+        };
         match &self.phase {
             Phase::Received | Phase::Ready => {
                 board.caption = Some(self.brief.announcement().join(" "));

@@ -3,7 +3,7 @@
 
 use faultline_course::{Address, Course};
 
-use crate::lessons::{course, lessons};
+use crate::lessons::course;
 
 const GUIDE: &str = include_str!("../../../../../docs/course-plans.md");
 const LESSON_COLUMNS: [&str; 4] = ["take first", "briefs", "lessons", "homework"];

@@ -40,7 +40,7 @@ fn a_room_is_shown_the_answers_by_which_a_learner_is_marked() {
         let Some(Slide::Question(shown)) = slide else {
             panic!("the room sees {slide:?}");
         };
-        assert_eq!(shown.answer, Some((question.answer, question.why)));
+        assert_eq!(shown.answer, Some((question.answer, question.why.clone())));
     }
     let slide = tab.press("PageDown").state.slide();
     assert!(matches!(slide, Some(Slide::Recap { .. })), "{slide:?}");

@@ -70,7 +70,7 @@ fn a_review_reorders_every_question_and_keeps_its_answer() {
     for lesson in &COURSE.lessons {
         for question in &lesson.questions {
             for turn in 0..3 {
-                let again = reordered(&question, turn);
+                let again = reordered(question, turn);
                 assert_ne!(again.options, question.options, "{}", lesson.slug);
                 assert!(
                     question

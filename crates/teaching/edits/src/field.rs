@@ -304,10 +304,4 @@ impl Edits {
     pub fn rewords_hints(&self) -> bool {
         self.entries().any(|(_, entry)| entry.hints.is_some())
     }
-
-    /// Whether the edits change the narration of an original step.
-    pub(crate) fn rewords_narration(&self, step: &str) -> bool {
-        let entry = self.entry(&Place::Step(step.to_owned()));
-        entry.is_some_and(|entry| entry.narration.is_some())
-    }
 }

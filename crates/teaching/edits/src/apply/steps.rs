@@ -492,7 +492,7 @@ impl Builder<'_> {
         }
         // The count refers to the author's own sentences.
         let is_as_written = |first: &CopyStep| {
-            first.original_index == Some(0) && !self.edits.rewords_narration(&first.step.id)
+            first.original_index == Some(0) && first.step.say == self.steps()[0].say
         };
         if !self.copy_steps.first().is_some_and(is_as_written) {
             lesson.lead_in_sentences = 0;

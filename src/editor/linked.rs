@@ -7,6 +7,7 @@ use faultline_edits::{CopyLinkError, Edits};
 use faultline_page::copy::LessonCopy;
 use faultline_sharing::Address;
 use faultline_storage::copies::Saved;
+use faultline_suites::Specification;
 
 use super::frame;
 use super::source::Source;
@@ -64,13 +65,14 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> LessonRef {
     {
         *entry = copy.outline(entry);
     }
+    let specifications: Vec<_> = copy.lesson.suites.iter().map(Specification::new).collect();
     let mut files = vec![
         ("goals.bin", postcard::to_vec(&copy.goals).ok()),
         (
             "questions.bin",
             postcard::to_vec(&copy.lesson.questions).ok(),
         ),
-        ("tests.json", serde_json::to_vec(&*copy.lesson.suites).ok()),
+        ("tests.json", serde_json::to_vec(&specifications).ok()),
     ];
     if let Some(incident) = &copy.incident {
         files.push(("incident.bin", postcard::to_vec(incident).ok()));

@@ -5,6 +5,7 @@ use faultline_curriculum::suite::Suite;
 use faultline_edits::{Material, Original};
 use faultline_run::Run;
 use faultline_systems::SystemInfo;
+use serde::Deserialize;
 
 use crate::content::{
     LessonEntry, LessonRef, LoadFailed, course, fetch_bytes, fetch_published, link,
@@ -73,9 +74,12 @@ impl Source {
         }
         if lesson.steps.iter().any(|step| step.by_code) {
             let json = fetch_bytes(&format!("{stem}.tests.json")).await?;
-            let suites: Vec<Suite> =
+            let specifications: Vec<Specification> =
                 serde_json::from_slice(&json).map_err(|_| LoadFailed::announced())?;
-            lesson.suites = suites.into();
+            lesson.suites = specifications
+                .into_iter()
+                .map(|entry| entry.suite)
+                .collect();
         }
         let material = Material {
             lesson,
@@ -93,6 +97,12 @@ impl Source {
     pub fn lesson(&self) -> &Lesson {
         &self.original.material().lesson
     }
+}
+
+/// The part of a published [`faultline_suites::Specification`] from which the rest is derived.
+#[derive(Deserialize)]
+struct Specification {
+    suite: Suite,
 }
 
 fn slugs() -> Vec<String> {

@@ -51,12 +51,14 @@ test("test results quote only the suite", () => {
     const failure = { verdict: "failed", kind, expected, found: "secret", link: "secret", traceback: [{ function: "secret" }] };
     return { seeds: [1, 2], runs: ["passed", "failed"], failure };
   };
+  const rows = [row("error", "secret"), row("liveness", "It replies.")];
+  const unmet = ["The program runs without errors.", "It replies."];
   /** @type {any[]} */
-  const [suite, report] = [{ step: "goal", requirements: [{ text: "It replies." }] }, { rows: [row("error", "secret"), row("liveness", "It replies.")] }];
+  const [specification, report] = [{ suite: { step: "goal" } }, { rows, runs: { passed: 2, made: 4, all: 4 }, unmet }];
   const record = sharing();
   noteSnapshot(record, atGoal({}));
-  noteTests(record, outcome(suite, report, false));
-  assert.deepEqual(reportOf(record)?.progress?.unmet, ["The program runs without errors.", "It replies."]);
+  noteTests(record, outcome(specification, report, false));
+  assert.deepEqual(reportOf(record)?.progress?.unmet, unmet);
   assert.match(JSON.stringify(record), /"best":2,"tests":4/);
   assert.doesNotMatch(JSON.stringify(record), /secret/);
 });

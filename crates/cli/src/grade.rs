@@ -7,7 +7,6 @@ mod credit;
 mod csv;
 mod designs;
 mod exercise;
-mod explored;
 mod goals;
 mod gradebook;
 mod gradescope;
@@ -20,7 +19,6 @@ mod result;
 mod task;
 mod text;
 mod tree;
-mod untested;
 
 use std::io::Write;
 use std::path::PathBuf;

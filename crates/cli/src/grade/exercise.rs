@@ -5,12 +5,13 @@ use std::iter;
 use faultline_course::Lesson;
 use faultline_course::goal::Goal;
 use faultline_course::suite::{Options, Row, Suite, Verdict};
+use faultline_suites::Explored;
 
 use super::class::Submission;
 use super::credit::{self, Credit};
 use super::hand_in::{Content, Program, file_name};
 use super::mark::abbreviated_list;
-use super::{Args, Grade, explored};
+use super::{Args, Grade};
 use crate::failure::Failure;
 use crate::jobs::{Aborted, Job};
 use crate::program::UNNAMED;
@@ -56,7 +57,7 @@ pub fn grade(
             Ok(mut tested) => {
                 tested.report.rows.iter_mut().for_each(Row::explain_link);
                 Grade {
-                    exploration: explored::of(suite, &tested.report.rows),
+                    exploration: Explored::of(suite, &tested.report.rows),
                     untested_lines: tested.untested_lines,
                     ..Grade::tested(name, tested.report, &args.task.site)
                 }

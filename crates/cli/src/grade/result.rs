@@ -1,11 +1,11 @@
 //! The results of grading, which every format presents.
 
 use faultline_course::suite::{self, Report, Row, Verdict};
+use faultline_suites::Explored;
 use serde::Serialize;
 
 use super::class::Submission;
 use super::credit;
-use super::explored::Explored;
 use super::hand_in::file_name;
 use super::mark::{Mark, abbreviated_list};
 

@@ -3,9 +3,10 @@
 use std::io::{self, Write};
 
 use faultline_course::suite::{Failure, Row, Verdict};
+use faultline_suites::{Explored, untested_note};
 use faultline_systems::text::pluralise;
 
-use super::{Grade, Grades, explored, found, untested};
+use super::{Grade, Grades, found};
 use crate::failure::one_line;
 
 /// Writes the grades as text. A single hand-in is shown scenario by scenario. If there are several,
@@ -18,11 +19,13 @@ pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
             _ => write_program(grade, grades.total == 1, out)?,
         }
         if grade.verdict == Verdict::Passed
-            && let Some(covered) = explored::sentence(&grade.exploration)
+            && let Some(covered) = Explored::sentence(&grade.exploration)
         {
             writeln!(out, "  {covered}")?;
         }
-        if let Some(note) = grade.untested_lines.as_deref().and_then(untested::sentence) {
+        if let Some(lines @ [_, ..]) = grade.untested_lines.as_deref() {
+            let phrases = untested_note(lines).into_iter();
+            let note: String = phrases.map(|phrase| phrase.text).collect();
             writeln!(out, "  {note}")?;
         }
         if grade.mark.is_shown {

@@ -2,16 +2,16 @@
 
 use faultline_curriculum::suite::{Options, Suite, Verdict};
 use faultline_script::{Coverage, Limits, Python};
-use faultline_suites::Testing;
+use faultline_suites::{Results, Testing};
 use faultline_systems::registry;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
 use crate::{NAME, heartbeat_clock, install};
 
-/// Tests a program. `report` gets the results so far, before the first run and after every run.
-/// Those of a pass also have `untested_lines`, and every failure has its `evidence`. `heartbeat` is
-/// called while a program makes progress, so that a slow program is not mistaken for a stuck one.
+/// Tests a program. `report` gets the [`Results`] so far, before the first run and after every run.
+/// `heartbeat` is called while a program makes progress, so that a slow program is not mistaken for
+/// a stuck one.
 ///
 /// # Errors
 /// A suite that this version cannot read.
@@ -19,15 +19,14 @@ use crate::{NAME, heartbeat_clock, install};
 pub fn test(suite: &str, code: &str, report: &Function, heartbeat: Function) -> Result<(), String> {
     let suite = load(suite)?;
     let coverage = Coverage::start(&suite.protocol);
-    let mut testing = Testing::new(suite, code, &Options::default())?;
+    let mut testing = Testing::new(suite.clone(), code, &Options::default())?;
     let python = engine(heartbeat);
     loop {
-        let results = testing.report();
-        let mut json = serde_json::to_value(&results).map_err(|why| why.to_string())?;
-        if results.verdict == Verdict::Passed {
-            json["untested_lines"] = coverage.untested_lines().into();
-        }
-        let _ = report.call1(&JsValue::NULL, &json.to_string().into());
+        let so_far = testing.report();
+        let untested = (so_far.verdict == Verdict::Passed).then(|| coverage.untested_lines());
+        let results = Results::new(&suite, so_far, untested.unwrap_or_default());
+        let json = serde_json::to_string(&results).map_err(|why| why.to_string())?;
+        let _ = report.call1(&JsValue::NULL, &json.into());
         if !testing.advance(&python) {
             return Ok(());
         }

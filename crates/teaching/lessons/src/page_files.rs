@@ -10,7 +10,7 @@
 //! | `SLUG.incident.bin` | its monitoring and post-mortem, if it is an incident |
 //! | `SLUG.questions.bin` | its closing questions alone, for a review of several lessons |
 //! | `SLUG.sweeps.bin` | the sweeps that its steps show |
-//! | `SLUG.tests.json` | the test suites of its exercises |
+//! | `SLUG.tests.json` | the test suites of its exercises, each in its [`Specification`] |
 //! | `SLUG.thumbnail.svg` | its picture in the gallery of articles |
 //! | `SYSTEM.programs.bin` | the programs of a playground's scenarios |
 //! | `SYSTEM.protocol.bin` | the declarations of a system written in Python |
@@ -28,6 +28,7 @@ use std::collections::BTreeMap;
 use faultline_compiler::{Selection, as_shown, goals_of, incident_of, practice_of, sweeps_of};
 use faultline_curriculum::{Course, Lesson, plain};
 use faultline_reader::search::Corpus;
+use faultline_suites::Specification;
 
 use crate::{Playgrounds, thumbnail};
 
@@ -120,7 +121,8 @@ pub fn page_files(
         let steps = lesson.steps.iter();
         let suites: Vec<_> = steps.filter_map(|step| lesson.suite(&step.id)).collect();
         if !suites.is_empty() {
-            let json = serde_json::to_vec(&suites).expect("suites are plain data");
+            let specifications: Vec<_> = suites.iter().map(Specification::new).collect();
+            let json = serde_json::to_vec(&specifications).expect("suites are plain data");
             files.push((format!("{}.tests.json", lesson.slug), json));
         }
     }

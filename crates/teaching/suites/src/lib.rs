@@ -19,14 +19,18 @@ mod nemesis;
 mod occasion;
 mod omitted;
 mod requirement;
+mod results;
 mod retest;
 mod runaway;
 mod shrink;
+mod specification;
 mod testing;
 mod timeline;
 
 pub use case::Case;
 pub use exploration::{Exploration, ExplorationError, is_exploration};
 pub use faultline_systems::checker::StageView;
+pub use results::{Explored, Phrase, Results, untested_note};
 pub use retest::{RetestError, retest};
+pub use specification::Specification;
 pub use testing::Testing;

@@ -6,7 +6,7 @@
  * @typedef {{ address: string, step: string, attempt: Attempt | undefined }} Kept
  */
 
-const KEY = "faultline.attempt";
+const KEY = "faultline.attempt.v2";
 
 const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
 /** A link may bring somebody else's program, which the results say nothing about. */

@@ -1,18 +1,16 @@
 // What the Tests tab shows. Its buttons name their actions, and tests.js does them.
 
 import { make } from "../../../../static/shared/dom.js";
-import { counted } from "../../../../static/shared/words.js";
-import { KINDS, explorations, explored, listed, plan, rank, scopeOf, score, worst } from "./suite.js";
 import { verdict } from "./testing.js";
 import { untestedNote } from "./untested.js";
 
 /** @import { Attributes, Child } from "../../../../static/shared/dom.js" */
-/** @import { Failure, Kind, Requirement, Row, Suite, Verdict } from "./suite.js" */
+/** @import { Failure, Kind, KindLabel, Report, Row, Specification, Verdict } from "./suite.js" */
 /** @import { Attempt } from "./testing.js" */
 
 /**
  * @typedef {object} State
- * @property {Suite | null | undefined} suite Undefined while it loads; null if it did not.
+ * @property {Specification | null | undefined} specification Undefined while it loads; null if it did not.
  * @property {Attempt | undefined} attempt
  * @property {boolean} isStale The program has been edited since the attempt.
  * @property {string | undefined} open The id of the row whose failure is shown.
@@ -27,14 +25,7 @@ const FRAMES_MAX = 8;
 /** The commands of a failing run that are listed; the timeline has them all. */
 const COMMANDS_MAX = 6;
 
-/** Each kind's name, and what it means. @type {Record<Kind, [string, string]>} */
-const KIND_NAMES = {
-  error: ["Error", ""],
-  safety: ["Correctness", "nothing bad ever happens, which is known as safety"],
-  liveness: ["Progress", "something good happens in time, which is known as liveness"],
-  efficiency: ["Efficiency", "the work is done quickly, cheaply and evenly enough"],
-  goal: ["Goal", ""],
-};
+const LIST = new Intl.ListFormat("en-GB");
 
 const SEED = "a number that fixes a run’s random choices, so that the run can be repeated";
 
@@ -50,18 +41,7 @@ const mark = (outcome, title = "") => make(`i.mark.${outcome}`, title ? { title 
 const unbroken = (text) => text.replace(/(\d) (m?s)\b/g, "$1\u00a0$2");
 
 /** @param {State} state */
-const rowsOf = ({ suite, attempt }) => attempt?.report?.rows ?? (suite ? plan(suite) : []);
-
-/** Before a failure, “No faults” would read as a verdict. @param {Row} row */
-const setting = ({ name }) => (name === "No faults" ? "Even on a perfect network" : name);
-
-/** @param {State} state */
-function tally(state) {
-  const { all, made, passed } = score(rowsOf(state));
-  if (made < all) return `${passed} of ${counted(made, "run")} passed, ${all - made} skipped`;
-  if (passed < all) return `${passed} of ${counted(all, "run")} passed`;
-  return all === 1 ? "The run passed" : `All ${all} runs passed`;
-}
+const reportOf = ({ specification, attempt }) => attempt?.report ?? specification?.planned;
 
 /**
  * The outcome in a sentence or two, for the task, the speaker and screen readers. It does not change
@@ -69,41 +49,39 @@ function tally(state) {
  * @param {State} state
  */
 export function summary(state) {
-  const { suite, attempt, isStale } = state;
-  if (suite === null) return NO_SUITE;
+  const { specification, attempt, isStale } = state;
+  if (specification === null) return NO_SUITE;
   if (!attempt) return "";
   if (attempt.isRunning) return "Running the tests…";
   if (isStale) return "You have edited the program since its tests ran.";
-  const staged = rowsOf(state).find((row) => row.id === state.staged);
-  const [outcome, row] = [verdict(attempt), staged ?? worst(rowsOf(state))];
-  if (outcome === "passed") return `${tally(state)}.`;
-  const isEnding = !row || (!staged && attempt.ending?.verdict === outcome);
-  const why = isEnding ? attempt.ending?.why : `${setting(row)}: ${row.failure?.found}`;
-  return `${outcome === "failed" ? tally(state) : "Undecided"}. ${why}`;
+  const { tally = "", failures = [] } = reportOf(state) ?? {};
+  const staged = failures.find(({ id }) => id === state.staged);
+  const [outcome, failure] = [verdict(attempt), staged ?? failures.at(0)];
+  if (outcome === "passed") return `${tally}.`;
+  const isEnding = !failure || (!staged && attempt.ending?.verdict === outcome);
+  return `${outcome === "failed" ? tally : "Undecided"}. ${isEnding ? attempt.ending?.why : failure.summary}`;
 }
 
 /** How many runs have passed, with a button that stops the tests or runs them again. @param {State} state */
 export function count(state) {
   const { attempt, isStale } = state;
   if (!attempt) return [];
-  const { all, made } = score(rowsOf(state));
   const line = (/** @type {Child[]} */ ...children) => [make("p.count", {}, ...children)];
   if (attempt.isRunning) {
     const loading = attempt.loading !== null && attempt.loading < 1 && `Loading Python… ${Math.floor(attempt.loading * 100)}%`;
     const waiting = attempt.awaitsBuild && "Waiting for the build…";
-    const progress = `${explored(state.suite, rowsOf(state)).length > 0 ? "Exploring: " : ""}${made} of ${all} runs made…`;
-    const words = waiting || loading || (attempt.report ? progress : "Starting…");
+    const words = waiting || loading || (attempt.report?.progress ?? "Starting…");
     return line(make("span", {}, words), button("button.link", "stop", "Stop"));
   }
   const outcome = verdict(attempt);
-  const words = isStale ? "Out of date" : outcome === "undecided" ? "Undecided" : tally(state);
+  const words = isStale ? "Out of date" : outcome === "undecided" ? "Undecided" : reportOf(state)?.tally;
   const again = (isStale || outcome === "undecided") && button("button.link", "run", "Run again");
   return line(make("span", {}, !isStale && mark(outcome), words), again, expander(state));
 }
 
 /** Trades the stage for a taller panel, where workspace.css allows that. @param {State} state */
 function expander(state) {
-  const failures = rowsOf(state).filter((row) => row.failure?.verdict === "failed").length;
+  const failures = (state.attempt?.report?.rows ?? []).filter((row) => row.failure?.verdict === "failed").length;
   const more = failures > 1 ? "Show all failures" : "Expand";
   return button("button.link.expand", "expand", state.isExpanded ? "Show the stage" : more);
 }
@@ -114,41 +92,40 @@ function expander(state) {
  * @param {boolean} hasCount
  */
 export function results(state, hasCount) {
-  const { suite, attempt, isStale } = state;
-  if (suite === undefined) return [make("p.muted", {}, "Loading…")];
-  if (suite === null) return [make("p", {}, `${NO_SUITE} `, button("button.link", "load", "Try again"))];
-  const rows = rowsOf(state);
+  const { specification, attempt, isStale } = state;
+  if (specification === undefined) return [make("p.muted", {}, "Loading…")];
+  if (specification === null) return [make("p", {}, `${NO_SUITE} `, button("button.link", "load", "Try again"))];
+  const report = attempt?.report ?? specification.planned;
+  const { rows, failures } = report;
   const lengths = rows.map((row) => row.seeds.length).filter((length) => length <= MARKS_MAX);
   const columns = lengths.length < rows.length ? Math.max(5, ...lengths) : Math.max(...lengths);
-  const failed = rows.filter((row) => row.failure).sort((a, b) => rank(a) - rank(b));
+  const failed = failures.flatMap(({ id }) => rows.filter((row) => row.id === id));
   const ordered = [...failed, ...rows.filter((row) => !row.failure)];
   const table = make(
     `div.table.columns-${columns}${isStale ? ".stale" : ""}`,
     {},
-    heading(state, suite, rows, hasCount),
+    heading(state, specification, rows, hasCount),
     make("ul.rows", { "aria-label": "Scenarios" }, ...ordered.map((row) => scenario(row, state))),
   );
   return [
     make("div.top", {}, attempt && banner(state, attempt), coverage(state), untestedNote(state)),
     table,
-    make("div", {}, attempt && !attempt.isRunning && key(rows, attempt)),
-    specification(state, suite),
+    make("div", {}, attempt && !attempt.isRunning && key(report)),
+    requirements(state, specification),
   ];
 }
 
 /**
  * Explains the table's terms, and any marks that are neither a tick nor a cross.
- * @param {Row[]} rows
- * @param {Attempt} attempt
+ * @param {Report} report
  */
-function key(rows, { report }) {
-  const { all, made } = score(rows);
-  const isUndecided = [...rows.flatMap((row) => row.runs), ...Object.values(report?.kinds ?? {})].includes("undecided");
-  const terms = [["Seed", SEED], ...KINDS.filter((kind) => report?.kinds[kind]).map((kind) => KIND_NAMES[kind])];
+function key({ rows, kinds, labels, runs: { all, made } }) {
+  const isUndecided = [...rows.flatMap((row) => row.runs), ...Object.values(kinds)].includes("undecided");
+  const terms = [{ name: "Seed", meaning: SEED }, ...labels];
   const items = [
     isUndecided && make("li", {}, mark("undecided"), "Undecided: neither a pass nor a failure"),
     made < all && make("li", {}, mark("skipped"), `Not run (${all - made} of ${all}): skipped after a failure, or stopped`),
-    ...terms.map(([name, meaning]) => Boolean(meaning) && make("li", {}, `${name}: ${meaning}`)),
+    ...terms.map(({ name, meaning }) => Boolean(meaning) && make("li", {}, `${name}: ${meaning}`)),
   ];
   return make("ul.key.muted", {}, ...items);
 }
@@ -167,12 +144,10 @@ function banner(state, attempt) {
   return make(`div.banner.${outcome}`, {}, mark(outcome), make("p", {}, why, neither, ...onLine(line)));
 }
 
-/** What a pass has explored, in the words of `faultline grade`. @param {State} state */
-function coverage(state) {
-  const { suite, attempt, isStale } = state;
-  const covered = explored(suite, rowsOf(state)).map((row) => row.detail);
-  const hasPassed = attempt && !isStale && verdict(attempt) === "passed";
-  return hasPassed && covered.length > 0 && make("p.explored", {}, `Explored: ${covered.join("; ")}.`);
+/** What a pass has explored. @param {State} state */
+function coverage({ attempt, isStale }) {
+  const explored = attempt && !isStale && verdict(attempt) === "passed" && attempt.report?.explored;
+  return explored ? make("p.explored", {}, explored) : false;
 }
 
 /** A kind's verdict, which is still to come while the tests run. @param {Attempt} attempt @param {Kind} kind */
@@ -186,10 +161,10 @@ const spoken = (outcome) => make("span.said", {}, `: ${outcome === "waiting" ? "
 
 /** Safety, liveness and efficiency, each with its own verdict. @param {Attempt} attempt */
 function kinds(attempt) {
-  const shown = KINDS.filter((kind) => kind !== "goal" && attempt.report?.kinds[kind]);
-  const item = (/** @type {Kind} */ kind) => {
+  const shown = (attempt.report?.labels ?? []).filter(({ kind }) => kind !== "goal");
+  const item = (/** @type {KindLabel} */ { kind, name, meaning }) => {
     const outcome = verdictOf(attempt, kind);
-    return make("li", { title: KIND_NAMES[kind][1] || outcome, "data-kind": kind }, mark(outcome), KIND_NAMES[kind][0], spoken(outcome));
+    return make("li", { title: meaning || outcome, "data-kind": kind }, mark(outcome), name, spoken(outcome));
   };
   return shown.length > 0 && make("ul.kinds", {}, ...shown.map(item));
 }
@@ -197,18 +172,18 @@ function kinds(attempt) {
 /**
  * The goal or, until it is reached, how each kind of requirement stands; and the seeds above their marks.
  * @param {State} state
- * @param {Suite} suite
+ * @param {Specification} specification
  * @param {Row[]} rows
  * @param {boolean} hasCount The count goes here too, where it stays in view as the panel scrolls.
  */
-function heading(state, { goal }, rows, hasCount) {
+function heading(state, { suite }, rows, hasCount) {
   const { attempt } = state;
   const marked = rows.filter((row) => row.seeds.length <= MARKS_MAX);
   const length = Math.max(0, ...marked.map((row) => row.seeds.length));
   const numbers = Array.from({ length }, (_, index) => make("span", {}, String(index + 1)));
   const seeds = length > 1 && make("div.seeds", { "aria-hidden": "true", title: `Each run has a seed: ${SEED}` }, "Run", make("div.marks", {}, ...numbers));
   const standing = attempt && verdict(attempt) !== "passed" && kinds(attempt);
-  const task = make("p", {}, `${goal} `, button("button.link", "specification", "Read the specification"));
+  const task = make("p", {}, `${suite.goal} `, button("button.link", "specification", "Read the specification"));
   const words = make("div.standing", {}, make("div", {}, ...(hasCount ? count(state) : [])), standing || task);
   return make(attempt && verdict(attempt) !== "passed" ? "div.head.pinned" : "div.head", {}, words, seeds);
 }
@@ -234,7 +209,7 @@ function runs({ seeds, runs: made, failure }, attempt) {
   const outcomes = seeds.map((_, index) => made[index] ?? missing);
   const words = (/** @type {string} */ outcome) => (outcome === "waiting" || outcome === "skipped" ? "not run" : outcome);
   const counts = [...new Set(outcomes)].map((outcome) => `${outcomes.filter((one) => one === outcome).length} ${words(outcome)}`);
-  const label = { role: "img", "aria-label": `Runs: ${listed(counts)}` };
+  const label = { role: "img", "aria-label": `Runs: ${LIST.format(counts)}` };
   if (seeds.length <= MARKS_MAX) {
     return make("div.marks", label, ...outcomes.map((outcome, index) => mark(outcome, `Run ${index + 1} (seed ${seeds[index]}): ${words(outcome)}`)));
   }
@@ -284,27 +259,20 @@ function frames(traceback, code) {
   return traceback.length > 0 && make("ol.frames", label, ...traceback.slice(-FRAMES_MAX).map(frame));
 }
 
-/** The limits within which the suite explores. @param {Suite} suite */
-function limits(suite) {
-  const items = explorations(suite).map(({ name, detail }) => make("li", {}, make("b", {}, `${name}. `), unbroken(detail)));
+/** The limits within which the suite explores. @param {Specification["explorations"]} explorations */
+function exploration(explorations) {
+  const items = explorations.map(({ name, limits }) => make("li", {}, make("b", {}, `${name}. `), unbroken(limits)));
   const title = make("h4", {}, "Exploration", make("span.muted", {}, "once the scenarios pass, the tests make up more runs within these limits"));
   return items.length > 0 ? [title, make("ul", {}, ...items)] : [];
 }
 
-/** The requirements by kind. @param {State} state @param {Suite} suite */
-function specification({ attempt, isStale }, suite) {
-  const { goal, requirements } = suite;
-  const rows = [...plan(suite), ...explorations(suite)];
-  const item = (/** @type {Requirement} */ requirement) => {
-    const [{ kind, text }, scope] = [requirement, scopeOf(requirement, rows)];
-    return make("li", {}, unbroken(text), kind !== "goal" && scope && make("span.muted", {}, ` ${scope}`));
-  };
-  const part = (/** @type {Kind} */ kind) => {
-    const [own, [name, meaning]] = [requirements.filter((one) => one.kind === kind), KIND_NAMES[kind]];
+/** The requirements by kind. @param {State} state @param {Specification} specification */
+function requirements({ attempt, isStale }, { suite, sections, search_note: note, explorations }) {
+  const parts = sections.flatMap(({ label: { kind, name, meaning }, requirements }) => {
     const outcome = attempt && !isStale && verdictOf(attempt, kind);
     const title = make("h4", {}, mark(outcome || "waiting"), name, outcome && spoken(outcome), make("span.muted", {}, meaning));
-    return own.length ? [title, make("ul", {}, ...own.map(item))] : [];
-  };
-  const search = rows.some((row) => row.id === "search") && "In “Random faults”, a fault may never end, so those runs check only correctness.";
-  return make("section", {}, make("h3", {}, "Specification"), make("p", {}, goal), ...KINDS.flatMap(part), search && make("p.muted", {}, search), ...limits(suite));
+    const items = requirements.map(({ text, scope }) => make("li", {}, unbroken(text), scope && make("span.muted", {}, ` ${scope}`)));
+    return [title, make("ul", {}, ...items)];
+  });
+  return make("section", {}, make("h3", {}, "Specification"), make("p", {}, suite.goal), ...parts, note && make("p.muted", {}, note), ...exploration(explorations));
 }

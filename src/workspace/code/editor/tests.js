@@ -7,13 +7,13 @@ import { keepAttempt, keptAttempt } from "./last-attempt.js";
 import { outcome } from "./outcome.js";
 import { count, results, summary } from "./results.js";
 import { resultsStyle } from "./results-style.js";
-import { loadSuite, rank, worst } from "./suite.js";
+import { loadSpecification } from "./suite.js";
 import { Tester, verdict } from "./testing.js";
 import { untestedLines } from "./untested.js";
 
 /** @import { Child } from "../../../../static/shared/dom.js" */
 /** @import { State } from "./results.js" */
-/** @import { Suite } from "./suite.js" */
+/** @import { Specification } from "./suite.js" */
 /** @import { Attempt } from "./testing.js" */
 
 /**
@@ -28,8 +28,8 @@ import { untestedLines } from "./untested.js";
  * @typedef {object} Exercise
  * @property {string} address
  * @property {string} step
- * @property {string} [edited] An edited copy's suites, as JSON.
- * @property {Suite | null | undefined} suite Undefined while it loads; null if it did not.
+ * @property {string} [edited] An edited copy's specifications, as JSON.
+ * @property {Specification | null | undefined} specification Undefined while it loads; null if it did not.
  * @property {Attempt | undefined} attempt
  * @property {boolean} [isWanted] The tests are to run once the suite has loaded.
  * @property {string} [open] The id of the row whose failure is shown; empty for none.
@@ -73,18 +73,18 @@ export class Tests {
   /** The open exercise's suite. */
   async suite() {
     const exercise = this.#exercise;
-    return exercise && (exercise.suite ?? loadSuite(exercise.address, exercise.step, exercise.edited));
+    return exercise && (exercise.specification ?? (await loadSpecification(exercise.address, exercise.step, exercise.edited))).suite;
   }
 
   /**
-   * @param {string} address Of the lesson's suites.
+   * @param {string} address Of the lesson's specifications.
    * @param {string} step Empty for no exercise.
-   * @param {string} [edited] An edited copy's suites, as JSON.
+   * @param {string} [edited] An edited copy's specifications, as JSON.
    */
   setExercise(address, step, edited) {
     if (step === (this.#exercise?.step ?? "")) return;
     this.stop();
-    this.#exercise = step ? (this.#exercises.get(step) ?? { address, step, edited, suite: null, attempt: keptAttempt(address, step) }) : undefined;
+    this.#exercise = step ? (this.#exercises.get(step) ?? { address, step, edited, specification: null, attempt: keptAttempt(address, step) }) : undefined;
     this.#told = "";
     if (this.#exercise) {
       this.#exercises.set(step, this.#exercise);
@@ -98,9 +98,9 @@ export class Tests {
     if (!exercise) return;
     const code = this.#editor.text();
     if (exercise.attempt?.isRunning && exercise.attempt.code === code) return;
-    exercise.isWanted = !exercise.suite;
-    if (exercise.suite) {
-      Object.assign(exercise, { attempt: this.#tester.start(exercise.suite, code), open: "", staged: "", isChosen: false, isExpanded: false });
+    exercise.isWanted = !exercise.specification;
+    if (exercise.specification) {
+      Object.assign(exercise, { attempt: this.#tester.start(exercise.specification.suite, code), open: "", staged: "", isChosen: false, isExpanded: false });
       for (const view of views) view.reveal(".top");
     }
     this.#load(exercise);
@@ -128,8 +128,8 @@ export class Tests {
   /** @returns {State | undefined} */
   state() {
     if (!this.#exercise) return undefined;
-    const { suite, attempt, open, staged, isExpanded = false } = this.#exercise;
-    return { suite, attempt, open, staged, isExpanded, isStale: Boolean(attempt) && attempt?.code !== this.#editor.text() };
+    const { specification, attempt, open, staged, isExpanded = false } = this.#exercise;
+    return { specification, attempt, open, staged, isExpanded, isStale: Boolean(attempt) && attempt?.code !== this.#editor.text() };
   }
 
   /** Does what a button of the tab says. @param {DOMStringMap} button */
@@ -165,14 +165,14 @@ export class Tests {
 
   /** @param {Exercise} exercise */
   async #load(exercise) {
-    if (exercise.suite !== null) return;
-    exercise.suite = undefined;
-    exercise.suite = await loadSuite(exercise.address, exercise.step, exercise.edited).catch(() => {
+    if (exercise.specification !== null) return;
+    exercise.specification = undefined;
+    exercise.specification = await loadSpecification(exercise.address, exercise.step, exercise.edited).catch(() => {
       // static/page/start.js looks whether there is a newer version of the site.
       dispatchEvent(new Event("unloaded"));
       return null;
     });
-    if (exercise.suite && exercise.isWanted && exercise === this.#exercise) this.run();
+    if (exercise.specification && exercise.isWanted && exercise === this.#exercise) this.run();
     this.#changed();
   }
 
@@ -193,18 +193,18 @@ export class Tests {
   /** Another failure opens only if it is more serious, so that the text stays put while it is read. */
   #openWorst() {
     const exercise = this.#exercise;
-    const rows = exercise?.attempt?.report?.rows ?? [];
-    const [first, open] = [worst(rows), rows.find((row) => row.id === exercise?.open)];
-    if (!exercise || exercise.isChosen || !first || (open && rank(open) <= rank(first))) return;
-    exercise.open = first.id;
+    const failures = exercise?.attempt?.report?.failures ?? [];
+    if (!exercise || exercise.isChosen || failures.length === 0) return;
+    if (failures.some(({ id, is_worst: isWorst }) => isWorst && id === exercise.open)) return;
+    exercise.open = failures[0].id;
     for (const view of views) view.reveal(".open");
   }
 
   /** Only a live lab listens for this. */
   #announceOutcome() {
-    const { suite, attempt } = this.#exercise ?? {};
-    if (!suite || !attempt || attempt.isRunning || verdict(attempt) === "undecided") return;
-    dispatchEvent(new CustomEvent("tests-finished", { detail: outcome(suite, attempt.report, verdict(attempt) === "passed") }));
+    const { specification, attempt } = this.#exercise ?? {};
+    if (!specification || !attempt || attempt.isRunning || verdict(attempt) === "undecided") return;
+    dispatchEvent(new CustomEvent("tests-finished", { detail: outcome(specification, attempt.report, verdict(attempt) === "passed") }));
   }
 
   #markUntested() {

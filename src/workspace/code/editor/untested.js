@@ -9,9 +9,6 @@ import { position } from "./marks.js";
 /** @import { StateEffectType } from "@codemirror/state" */
 /** @import { State } from "./results.js" */
 
-/** The ranges of lines that the tab names; the editor marks them all. */
-const RANGES_MAX = 12;
-
 const MARK = Decoration.line({ class: "cm-untested", attributes: { title: "No test ran this line" } });
 
 /** Replaces the marked lines, which are in order. @type {StateEffectType<number[]>} */
@@ -32,18 +29,9 @@ export const untestedMarks = StateField.define({
 export const untestedLines = (state) => (state && !state.isStale && state.attempt?.report?.untested_lines) || [];
 
 /** A sentence in which each range of lines leads to its place in the editor. @param {State} state */
-export function untestedNote(state) {
-  const lines = untestedLines(state);
-  if (lines.length === 0) return false;
-  const firsts = lines.filter((line, index) => lines[index - 1] !== line - 1);
-  const lasts = lines.filter((line, index) => lines[index + 1] !== line + 1);
-  const links = firsts.slice(0, RANGES_MAX).map((first, index) => {
-    const range = first === lasts[index] ? `${first}` : `${first}–${lasts[index]}`;
-    return make("button.link", { type: "button", "data-action": "line", "data-line": first, title: `Go to line ${first}` }, range);
+export function untestedNote({ attempt, isStale }) {
+  const parts = ((!isStale && attempt?.report?.untested_note) || []).map(({ text, line }) => {
+    return line === null ? text : make("button.link", { type: "button", "data-action": "line", "data-line": line, title: `Go to line ${line}` }, text);
   });
-  const more = lines.filter((line) => line > lasts[links.length - 1]).length;
-  const parts = more ? [...links, `${more} more`] : links;
-  const list = parts.flatMap((part, index) => [index > 0 && (index < parts.length - 1 ? ", " : " and "), part]);
-  const [noun, pronoun] = lines.length === 1 ? ["line", "it"] : ["lines", "them"];
-  return make("p.untested", {}, `No test ran ${noun} `, ...list, `, so the pass says nothing about ${pronoun}.`);
+  return parts.length > 0 && make("p.untested", {}, ...parts);
 }

@@ -3,18 +3,10 @@
 import { button } from "../../shared/button.js";
 import { make } from "../../shared/dom.js";
 import { route, terms } from "./consent.js";
+import { MAX_DESK_CHARS, MAX_LINK_BYTES } from "./limits.js";
 import { askPage } from "./page.js";
 import { closeDialog, mainButton, openDialog, reasonOf } from "./parts.js";
-import {
-  MAX_DESK_CHARS,
-  MAX_LINK_BYTES,
-  helpOf,
-  reportOf,
-  sentOf,
-  setRequest,
-  setSentRun,
-  setSharing,
-} from "./record.js";
+import { helpOf, reportOf, sentOf, setRequest, setSentRun, setSharing } from "./record.js";
 import { nounOf } from "./words.js";
 
 /** @import { Member } from "../member.js" */

@@ -1,13 +1,8 @@
-// A student's record of a lab, and the report that is made from it. The limits are those of
-// crates/teaching/room/src/lab/report.rs.
+// A student's record of a lab, and the report that is made from it.
+
+import { MAX_CONDITION_CHARS, MAX_CONDITIONS, MAX_TASKS } from "./limits.js";
 
 /** @import { Failure, LabRecord, Place, Request, Run, Snapshot, TestOutcome } from "./types.js" */
-
-export const MAX_DESK_CHARS = 8;
-export const MAX_LINK_BYTES = 16_000;
-const MAX_TASKS = 30;
-const MAX_CONDITIONS = 6;
-const MAX_CONDITION_CHARS = 200;
 
 const NOWHERE = { lesson: "", step: "" };
 

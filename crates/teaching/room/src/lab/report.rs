@@ -1,5 +1,8 @@
-//! The report that a student's device sends, and its limits. `static/live/lab/record.js` keeps
-//! within them.
+//! The report that a student's device sends, and its limits. A test writes those that the device
+//! needs into `static/live/lab/limits.js`.
+
+#[cfg(test)]
+mod tests;
 
 use std::collections::BTreeSet;
 

@@ -4,6 +4,7 @@ mod cluster;
 mod data;
 mod faults;
 mod latency;
+mod layout;
 mod logs;
 mod runs;
 

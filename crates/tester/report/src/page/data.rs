@@ -8,9 +8,10 @@ use faultline_nodes::{Fate, Role};
 use faultline_runtime::text::shortened;
 use faultline_sim::{DropReason, Time};
 use faultline_view::svg::escaped;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 use super::faults::{self, Fault};
+use super::layout::{Layout, Selection};
 use super::logs::{self, Line};
 use crate::body::Body;
 use crate::{Report, words};
@@ -22,14 +23,14 @@ const RECORDING_MAX: usize = 8 << 20;
 
 #[derive(Serialize)]
 pub struct Data<'a> {
-    nodes: Vec<Node<'a>>,
-    messages: Vec<Message<'a>>,
+    pub nodes: Vec<Node<'a>>,
+    pub messages: Vec<Message<'a>>,
     total: usize,
     topic: &'a str,
     key: Option<usize>,
     holders: Vec<Holder<'a>>,
-    reads: Vec<Read<'a>>,
-    faults: Vec<Fault>,
+    pub reads: Vec<Read<'a>>,
+    pub faults: Vec<Fault>,
     logs: Vec<Vec<Line>>,
     culprit: Option<usize>,
     moment: u64,
@@ -38,26 +39,54 @@ pub struct Data<'a> {
 }
 
 #[derive(Serialize)]
-struct Node<'a> {
-    name: &'a str,
-    role: &'static str,
+struct WithLayouts<'a> {
+    #[serde(flatten)]
+    data: &'a Data<'a>,
+    story: Layout,
+    nearby: Layout,
 }
 
 #[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Message<'a> {
-    id: usize,
-    from: usize,
-    to: usize,
-    sent: u64,
-    ended: u64,
-    fate: &'static str,
+pub struct Node<'a> {
+    name: &'a str,
+    #[serde(serialize_with = "role_name")]
+    pub role: Role,
+}
+
+fn role_name<S: Serializer>(role: &Role, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(match role {
+        Role::Server => "server",
+        Role::Service => "service",
+        Role::Client => "client",
+    })
+}
+
+#[derive(Serialize)]
+pub struct Message<'a> {
+    pub id: usize,
+    pub from: usize,
+    pub to: usize,
+    pub sent: u64,
+    pub ended: u64,
+    pub fate: Ending,
     label: String,
     remark: Option<&'a str>,
     words: String,
     body: String,
-    matters: bool,
-    is_nearby: bool,
+    pub matters: bool,
+    #[serde(skip)]
+    pub is_nearby: bool,
+}
+
+/// A message's fate, as far as the diagram distinguishes it.
+#[derive(PartialEq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Ending {
+    Delivered,
+    /// Dropped by a partition.
+    Cut,
+    Dropped,
+    Pending,
 }
 
 #[derive(Serialize)]
@@ -69,11 +98,11 @@ struct Holder<'a> {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Read<'a> {
+pub struct Read<'a> {
     message: usize,
-    node: usize,
+    pub node: usize,
     words: &'a str,
-    is_wrong: bool,
+    pub is_wrong: bool,
 }
 
 impl<'a> Message<'a> {
@@ -84,10 +113,10 @@ impl<'a> Message<'a> {
         let label = story.labels.get(&id).cloned();
         let label = label.unwrap_or_else(|| Body::new(&message.body).label());
         let (fate, ended) = match message.fate {
-            Fate::Delivered(at) => ("delivered", at),
-            Fate::Dropped(at, DropReason::Partition) => ("cut", at),
-            Fate::Dropped(at, _) => ("dropped", at),
-            Fate::InFlight => ("pending", outcome.end),
+            Fate::Delivered(at) => (Ending::Delivered, at),
+            Fate::Dropped(at, DropReason::Partition) => (Ending::Cut, at),
+            Fate::Dropped(at, _) => (Ending::Dropped, at),
+            Fate::InFlight => (Ending::Pending, outcome.end),
         };
         Self {
             id,
@@ -121,11 +150,7 @@ impl<'a> Data<'a> {
             .collect();
         let nodes = outcome.names.iter().zip(0..).map(|(name, index)| Node {
             name,
-            role: match outcome.role(faultline_sim::NodeId(index)) {
-                Role::Server => "server",
-                Role::Service => "service",
-                Role::Client => "client",
-            },
+            role: outcome.role(faultline_sim::NodeId(index)),
         });
         let holders = story.holders.iter().map(|holder| Holder {
             message: holder.message,
@@ -162,9 +187,15 @@ impl<'a> Data<'a> {
         }
     }
 
-    /// The data as JSON, with `<` escaped so that it cannot close its `<script>` element.
+    /// The data and the diagram's layouts as JSON, with `<` escaped so that it cannot close its
+    /// `<script>` element.
     pub fn json(&self) -> String {
-        let json = serde_json::to_string(self).expect("plain data always serialises");
+        let all = WithLayouts {
+            data: self,
+            story: Layout::new(self, Selection::Story),
+            nearby: Layout::new(self, Selection::Nearby),
+        };
+        let json = serde_json::to_string(&all).expect("plain data always serialises");
         json.replace('<', "\\u003c")
     }
 

@@ -10,13 +10,20 @@ use crate::Report;
 
 #[derive(Serialize)]
 pub struct Fault {
-    kind: &'static str,
-    nodes: Vec<usize>,
+    pub kind: &'static str,
+    pub nodes: Vec<usize>,
     pub words: String,
     pub from: u64,
     pub until: Option<u64>,
     /// Whether the fault is part of the story, the report's explanation of the run.
     pub matters: bool,
+}
+
+impl Fault {
+    /// Whether it is in force at some time from `start` to `end`, inclusive.
+    pub fn overlaps(&self, start: u64, end: u64) -> bool {
+        self.from <= end && self.until.is_none_or(|until| until >= start)
+    }
 }
 
 pub fn data(report: &Report) -> Vec<Fault> {

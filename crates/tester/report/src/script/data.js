@@ -14,7 +14,6 @@
  * @property {string} words
  * @property {string} body
  * @property {boolean} matters
- * @property {boolean} isNearby
  */
 
 /**
@@ -28,9 +27,24 @@
  */
 
 /**
+ * See page/layout.rs.
+ * @typedef {object} Layout
+ * @property {(number | null)[]} lanes
+ * @property {number[]} weights
+ * @property {number} strips
+ * @property {{ id: number, start: number, end: number, rift?: number }[]} arrows
+ * @property {{ fault: number, start: number, end: number | null, row: number | null, strip: number | null }[]} bands
+ * @property {number[]} folds
+ * @property {number} length
+ * @property {number} stepMin
+ */
+
+/**
  * @typedef {object} Data
  * @property {{ name: string, role: "server" | "service" | "client" }[]} nodes
  * @property {Message[]} messages
+ * @property {Layout} story
+ * @property {Layout} nearby
  * @property {number} total How many messages the run had.
  * @property {string} topic
  * @property {number | null} key
@@ -50,8 +64,8 @@ export const data = JSON.parse(document.getElementById("data")?.textContent ?? "
 /** @param {number | null} id */
 export const messageOf = (id) => data.messages.find((message) => message.id === id);
 
-/** @param {number} node */
-export const isServer = (node) => data.nodes[node]?.role === "server";
+/** @param {number | null} node */
+export const isServer = (node) => node !== null && data.nodes[node].role === "server";
 
 /** @param {number} time */
 export const seconds = (time) => `${(time / 1e9).toFixed(3)} s`;

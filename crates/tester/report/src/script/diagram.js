@@ -3,9 +3,9 @@
 import { make, svg } from "../../shared/dom.js";
 import { data, isServer, messageOf, seconds } from "./data.js";
 import { Labels, along, around, beside, xAt } from "./labels.js";
-import { CLIENTS, Layout, STRIP_HEIGHT, laneOf, stopsNode } from "./layout.js";
+import { CLIENTS, STRIP_HEIGHT, ScaledLayout, laneOf, stopsNode } from "./layout.js";
 
-/** @import { Fault, Message } from "./data.js" */
+/** @import { Layout, Message } from "./data.js" */
 /** @import { Segment } from "./labels.js" */
 
 /** @type {(kind: string, d: string) => SVGElement} */
@@ -15,7 +15,7 @@ const NAMES_WIDTH = 56;
 const READS_WIDTH = 124;
 
 class Plot {
-  /** @param {Layout} layout */
+  /** @param {ScaledLayout} layout */
   constructor(layout) {
     const { width, height } = layout;
     this.layout = layout;
@@ -23,7 +23,7 @@ class Plot {
     this.root = svg("svg", { class: "plot", width, height });
     this.front = svg("g", {});
     /** Long requests, such as transactions, need all the room above the clients' lane. */
-    this.isWordy = layout.messages.some(({ from, label }) => laneOf(from) === CLIENTS && label.length > 30);
+    this.isWordy = layout.arrows.some(({ message: { from, label } }) => laneOf(from) === CLIENTS && label.length > 30);
     /** Text is placed after every shape, the most important first. */
     this.later = /** @type {Record<"remarks" | "messages" | "rest", (() => unknown)[]>} */ ({
       remarks: [],
@@ -35,8 +35,8 @@ class Plot {
   draw() {
     this.lanes();
     this.holders();
-    for (const fault of this.layout.faults) this.fault(fault);
-    for (const message of this.layout.messages) this.message(message);
+    for (const band of this.layout.bands) this.fault(band);
+    for (const arrow of this.layout.arrows) this.message(arrow);
     for (const write of Object.values(this.later).flat()) write();
     this.ticks();
     this.root.append(this.front);
@@ -54,9 +54,9 @@ class Plot {
   }
 
   ticks() {
-    const { moments, axis } = this.layout;
+    const { axis } = this.layout;
     let previous = "";
-    for (const { time, x } of moments) {
+    for (const { time, x } of this.layout.moments()) {
       const text = seconds(time);
       if (text !== previous && this.labels.write(this.root, text, "muted", around(x, [axis + 15], [0.5, 0.4, 0.6]))) {
         this.root.append(path("lane", `M${x} ${axis}v5`));
@@ -70,9 +70,9 @@ class Plot {
     const { layout, labels, root } = this;
     let isExplained = false;
     for (const { message, crash, words } of data.holders.slice().sort((a, b) => a.message - b.message)) {
-      const receipt = /** @type {Message} */ (messageOf(message));
-      const [from, y] = [layout.span(receipt)[1], layout.y(receipt.to)];
-      const to = crash === null ? layout.width : layout.span(data.faults[crash])[0];
+      const receipt = /** @type {ScaledLayout["arrows"][0]} */ (layout.arrows.find((arrow) => arrow.message.id === message));
+      const [from, y] = [receipt.x2, layout.y(receipt.message.to)];
+      const to = layout.bands.find(({ fault }) => fault === crash)?.from ?? layout.width;
       root.append(path("holder", `M${from} ${y}H${to}`));
       labels.avoid(from, to, y, 3);
       this.later.rest.push(() => {
@@ -81,13 +81,11 @@ class Plot {
     }
   }
 
-  /** @param {Fault} fault */
-  fault(fault) {
+  /** @param {ScaledLayout["bands"][0]} band */
+  fault({ fault: index, from, to, row, strip }) {
     const { layout, labels, root } = this;
-    const [from, to] = layout.span(fault);
-    const row = layout.rowOf(fault);
-    const strip = layout.axis - (layout.strips.indexOf(fault.kind) + 0.6) * STRIP_HEIGHT;
-    const y = row === null ? strip : layout.rowY(row);
+    const fault = data.faults[index];
+    const y = row === null ? layout.axis - (Number(strip) + 0.6) * STRIP_HEIGHT : layout.rowY(row);
     if (row === null || stopsNode(fault)) {
       root.append(svg("rect", { class: "outage", x: from, y: y - 10, width: to - from, height: 20, rx: 5 }));
       const brief = { crash: "Crashed", pause: "Paused" }[fault.kind] ?? fault.kind;
@@ -108,30 +106,19 @@ class Plot {
     }
     root.append(
       svg("circle", { class: "badge", cx: from, cy: y, r: 10 }),
-      svg("text", { class: "number strong", x: from, y: y + 4.5 }, String(data.faults.indexOf(fault) + 1)),
+      svg("text", { class: "number strong", x: from, y: y + 4.5 }, String(index + 1)),
     );
     labels.avoid(from - 10, from + 10, y, 10);
   }
 
-  /**
-   * The height at which a message that did not arrive stops: the partition, or short of its lane.
-   * @param {Message} message
-   * @param {Segment} line
-   */
-  stop({ fate, ended }, { y1, y2 }) {
-    const { layout } = this;
-    const rifts = layout.faults
-      .filter(({ kind, from, until }) => kind === "partition" && from <= ended && ended <= (until ?? Infinity))
-      .map((fault) => layout.rowY(layout.rowOf(fault) ?? NaN));
-    return rifts.find((y) => fate === "cut" && (y - y1) * (y - y2) < 0) ?? y2 - Math.sign(y2 - y1) * 18;
-  }
-
-  /** @param {Message} message */
-  message(message) {
+  /** @param {ScaledLayout["arrows"][0]} arrow */
+  message({ message, x1, x2, rift }) {
     const { layout, labels } = this;
-    const [[x1, x2], y1, y2] = [layout.span(message), layout.y(message.from), layout.y(message.to)];
+    const [y1, y2] = [layout.y(message.from), layout.y(message.to)];
     const line = { x1, y1, x2, y2 };
-    const y = message.fate === "delivered" ? y2 : this.stop(message, line);
+    // A message that did not arrive stops at the partition, or short of its lane.
+    const stop = rift === undefined ? y2 - Math.sign(y2 - y1) * 18 : layout.rowY(rift);
+    const y = message.fate === "delivered" ? y2 : stop;
     const x = y === y2 ? x2 : xAt(line, y);
     // A message to oneself arches over its lane.
     const bend = [(x1 + x) / 2, y1 === y2 ? y - 28 : (y1 + y) / 2];
@@ -203,16 +190,16 @@ function level(element, y) {
   return element;
 }
 
-/** @param {Layout} layout */
+/** @param {ScaledLayout} layout */
 function laneNames(layout) {
   const names = layout.lanes.map((lane, row) => {
-    const { name, role } = data.nodes[lane] ?? { name: "Clients", role: "client" };
+    const { name, role } = lane === CLIENTS ? { name: "Clients", role: "client" } : data.nodes[lane];
     return level(make("b", { className: role }, name), layout.rowY(row));
   });
   return make("div", { className: "names" }, ...names, level(make("small", {}, "Time"), layout.axis + 14));
 }
 
-/** @param {Layout} layout */
+/** @param {ScaledLayout} layout */
 function finalReads(layout) {
   const reads = layout.lanes.flatMap((lane) => data.reads.filter(({ node }) => node === lane));
   const buttons = reads.map(({ message, node, words, isWrong }) => {
@@ -229,19 +216,17 @@ function finalReads(layout) {
 }
 
 /**
- * Draws messages into a box, and returns their lanes.
+ * Draws a layout into a box.
  * @param {HTMLElement} box
- * @param {Message[]} messages
- * @param {boolean} isAll
+ * @param {Layout} unscaled
  * @param {{ width: number, height: number }} room
  */
-export function drawDiagram(box, messages, isAll, room) {
+export function drawDiagram(box, unscaled, room) {
   const readsWidth = data.reads.length ? Math.min(READS_WIDTH, Math.floor(room.width * 0.21)) : 0;
-  const layout = new Layout(messages, isAll, { ...room, width: room.width - NAMES_WIDTH - readsWidth });
+  const layout = new ScaledLayout(unscaled, { ...room, width: room.width - NAMES_WIDTH - readsWidth });
   const columns = make("div", {}, laneNames(layout), new Plot(layout).draw());
   if (readsWidth) columns.append(finalReads(layout));
   columns.style.gridTemplateColumns = `${NAMES_WIDTH}px auto ${readsWidth}px`;
   columns.style.setProperty("--width", String(NAMES_WIDTH + layout.width + readsWidth));
   box.replaceChildren(columns);
-  return layout.lanes;
 }

@@ -38,7 +38,7 @@ function select(id) {
 
 /**
  * @param {number} count
- * @param {number[]} lanes
+ * @param {(number | null)[]} lanes
  */
 function caption(count, lanes) {
   const messages = counted(count, "message");
@@ -59,16 +59,14 @@ function redraw() {
   if (isEmpty) byId("words").replaceChildren(make("li", {}, "The test ended before any message was sent."));
   if (!diagram.offsetWidth) return;
   const hadFocus = diagram.contains(document.activeElement);
-  const messages = data.messages.filter(({ matters, isNearby }) => matters || (isAll && isNearby));
+  const layout = isAll ? data.nearby : data.story;
   diagram.replaceChildren();
   const room = { width: diagram.clientWidth - 1, height: fitted.matches ? diagram.clientHeight - 1 : 340 };
-  let lanes = drawDiagram(diagram, messages, isAll, room);
+  drawDiagram(diagram, layout, room);
   // A scroll bar in one direction must not cause one in the other.
   const [across, down] = [diagram.offsetWidth - diagram.clientWidth, diagram.offsetHeight - diagram.clientHeight];
-  if (across || down) {
-    lanes = drawDiagram(diagram, messages, isAll, { width: room.width - across, height: room.height - down });
-  }
-  byId("showing").textContent = caption(messages.length, lanes);
+  if (across || down) drawDiagram(diagram, layout, { width: room.width - across, height: room.height - down });
+  byId("showing").textContent = caption(layout.arrows.length, layout.lanes);
   select(diagram.querySelector(`[data-id="${selected}"]`) ? selected : data.key);
   if (hadFocus) /** @type {HTMLElement} */ (diagram.querySelector('[tabindex="0"]')).focus({ preventScroll: true });
 }

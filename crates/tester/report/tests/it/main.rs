@@ -2,6 +2,7 @@
 
 mod common;
 mod findings;
+mod layout;
 mod lost;
 mod page;
 mod rejected;

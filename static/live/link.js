@@ -28,7 +28,7 @@ async function keepFigures(figures) {
   try {
     archive ??= ownArchive();
     const before = archive.labs().length;
-    await archive.keep(figures, (lesson) => askPage("outline", { lesson }));
+    await archive.keep(figures, (lab) => askPage("csv", { totals: JSON.stringify(lab) }));
     if (archive.labs().length !== before) announceChange();
     return true;
   } catch {

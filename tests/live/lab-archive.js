@@ -1,6 +1,6 @@
 // A lab's figures outlive the lab and its room.
 
-/** @import { LabView, Outline, Totals } from "../../static/live/lab/types.js" */
+/** @import { LabView, Totals } from "../../static/live/lab/types.js" */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -27,8 +27,8 @@ class Items {
   }
 }
 
-/** @returns {Promise<Outline>} */
-const outlineOf = async () => ({ title: "Quorums", rows: [{ id: "goal", number: 1, kind: "goal", title: "Goal", isOptional: false }] });
+/** Stands in for the page, whose file is tested in crates/teaching/room. @param {Totals} lab */
+const csvOf = async (lab) => String(lab.rows[0].solved);
 
 /** @param {number} number @param {number} solved @returns {Totals} */
 function totals(number, solved) {
@@ -38,20 +38,20 @@ function totals(number, solved) {
 }
 
 /** How many students solved the goal, by lab. @param {Archive} archive */
-const solvedIn = (archive) => Object.fromEntries(archive.labs().map(({ id, csv }) => [id, Number(csv.split("\r\n")[1].split(",")[9])]));
+const solvedIn = (archive) => Object.fromEntries(archive.labs().map(({ id, csv }) => [id, Number(csv)]));
 
 test("each lab's latest totals stay with their site until they are discarded or withdrawn", async () => {
   const items = new Items();
   const archive = new Archive(items, "/cs425/");
-  await archive.keep({ code: "SAB", lab: totals(1, 2) }, outlineOf);
-  await archive.keep({ code: "SAB", lab: totals(1, 3) }, outlineOf);
-  await archive.keep({ code: "SAB", lab: totals(2, 4) }, outlineOf);
-  await archive.keep({ code: "SCD", lab: totals(1, 5) }, outlineOf);
+  await archive.keep({ code: "SAB", lab: totals(1, 2) }, csvOf);
+  await archive.keep({ code: "SAB", lab: totals(1, 3) }, csvOf);
+  await archive.keep({ code: "SAB", lab: totals(2, 4) }, csvOf);
+  await archive.keep({ code: "SCD", lab: totals(1, 5) }, csvOf);
   assert.deepEqual(solvedIn(new Archive(items, "/cs425/")), { "SAB.1": 3, "SAB.2": 4, "SCD.1": 5 });
   for (const other of ["/cs101/", "/"]) assert.deepEqual(new Archive(items, other).labs(), []);
 
   archive.discard("SAB.2");
-  await archive.keep({ code: "SCD", lab: { ...totals(1, 0), rows: [] } }, outlineOf);
+  await archive.keep({ code: "SCD", lab: { ...totals(1, 0), rows: [] } }, csvOf);
   assert.deepEqual(Object.keys(items), ["/cs425/faultline-labs.v1.SAB.1"]);
 });
 
@@ -66,17 +66,17 @@ test("the stored form is read, the latest first, and a damaged one hides no othe
   ]);
 });
 
-test("a slow or missing outline loses no later figures, and no earlier ones", async () => {
+test("a slow or missing file loses no later figures, and no earlier ones", async () => {
   const items = new Items();
   const archive = new Archive(items, "/");
-  const slow = archive.keep({ code: "SAB", lab: totals(1, 1) }, () => sleep(20).then(outlineOf));
-  await Promise.all([slow, archive.keep({ code: "SAB", lab: totals(1, 2) }, outlineOf)]);
+  const slow = archive.keep({ code: "SAB", lab: totals(1, 1) }, (lab) => sleep(20, lab).then(csvOf));
+  await Promise.all([slow, archive.keep({ code: "SAB", lab: totals(1, 2) }, csvOf)]);
   assert.deepEqual(solvedIn(archive), { "SAB.1": 2 });
 
   const reloaded = new Archive(items, "/");
   await assert.rejects(reloaded.keep({ code: "SAB", lab: totals(1, 3) }, () => Promise.reject(new Error("offline"))));
   assert.deepEqual(solvedIn(reloaded), { "SAB.1": 2 });
-  await reloaded.keep({ code: "SAB", lab: totals(1, 3) }, outlineOf);
+  await reloaded.keep({ code: "SAB", lab: totals(1, 3) }, csvOf);
   assert.deepEqual(solvedIn(reloaded), { "SAB.1": 3 });
 });
 

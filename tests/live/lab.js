@@ -14,7 +14,6 @@ import {
   setSentRun,
   setSharing,
 } from "../../static/live/lab/record.js";
-import { labCsv } from "../../static/live/lab/table.js";
 import { keepAwake } from "../../static/live/lab/wake-lock.js";
 import { headline, standing } from "../../static/live/lab/words.js";
 
@@ -114,30 +113,6 @@ test("a run that was sent on its own stays apart from a call for help, and outla
   const { request } = record;
   setSentRun(record, null);
   assert.deepEqual([record.request, record.sent], [request, undefined]);
-});
-
-test("the download has every step, and no text that a spreadsheet would run", () => {
-  const steps = ["first", "goal"].map((id, index) => {
-    return { id, number: index + 1, kind: "step", title: `A "${id}", step` };
-  });
-  /** @type {any} */
-  const outlines = new Map([["06", { rows: steps }]]);
-  const lines = (/** @type {string} */ condition) => {
-    const counts = { here: 3, stuck: [2, 5], reached: 4, solved: 1, hinted: 1, shown: 0 };
-    const row = { place: { lesson: "06", step: "goal" }, failures: 8, unmet: [condition, 2] };
-    /** @type {any} */
-    const lab = { assignment: { lesson: "06" }, rows: [{ ...counts, ...row }] };
-    return labCsv(lab, outlines, new Date(0)).split("\r\n");
-  };
-  assert.deepEqual(lines("Stale").slice(1), [
-    '1970-01-01T00:00:00Z,06,first,1,step,"A ""first"", step",0,0,0,0,0,0,0,,',
-    '1970-01-01T00:00:00Z,06,goal,2,step,"A ""goal"", step",3,2,4,1,1,0,8,Stale,2',
-    "",
-  ]);
-  for (const formula of ["=1+1", "+1", "-1", "@SUM(A1)", " =1", "＝1+1", " ＠A1"]) {
-    assert.ok(lines(formula)[2].endsWith(`,'${formula},2`), formula);
-  }
-  assert.ok(lines("a;=1")[2].endsWith(',"a;=1",2'));
 });
 
 test("a lab holds one wake lock, takes it again once it is lost, and gives it back", async () => {

@@ -1,8 +1,11 @@
 //! The answers to a lab's questions, as the objects that `static/live/lab/types.d.ts` describes.
 
+use std::collections::BTreeMap;
+
 use faultline_page::LessonState;
 use faultline_page::lab::{ENDING, Failure, SentRun, Snapshot, Task, own_text};
-use js_sys::{Array, Function, Object, Reflect};
+use faultline_room::lab::{Outline, OutlineRow, Totals};
+use js_sys::{Array, Date, Function, JSON, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Event;
 
@@ -18,7 +21,8 @@ pub async fn reply(question: Event) {
     let field = |name: &str| Reflect::get(&question, &name.into()).unwrap_or_default();
     let text = |name: &str| field(name).as_string().unwrap_or_default();
     let answer = match text("kind").as_str() {
-        "outline" => lesson_outline(&text("lesson")).await,
+        "outline" => outline_object(&text("lesson")).await,
+        "csv" => csv(&text("totals")).await,
         "replay" => {
             let program = field("program").as_f64().map(|index| index as usize);
             replay(SentRun {
@@ -103,22 +107,38 @@ async fn replay(run: SentRun) -> Answer {
     Ok(address.map_err(|why| why.to_string())?.to_string().into())
 }
 
-/// A lesson's steps, its ending and its challenges; null if the course has no such lesson.
-async fn lesson_outline(slug: &str) -> Answer {
+async fn csv(totals: &str) -> Answer {
+    let totals: Totals = serde_json::from_str(totals).map_err(|why| why.to_string())?;
+    let mut outlines = BTreeMap::new();
+    for slug in totals.lessons() {
+        outlines.extend(lesson_outline(slug).await?.map(|outline| (slug, outline)));
+    }
+    let now = String::from(Date::new_0().to_iso_string());
+    let seconds = now.split('.').next().unwrap_or_default();
+    Ok(totals.csv(&outlines, &format!("{seconds}Z")).into())
+}
+
+async fn outline_object(slug: &str) -> Answer {
+    let json = serde_json::to_string(&lesson_outline(slug).await?).expect("plain data");
+    Ok(JSON::parse(&json).expect("serde writes JSON"))
+}
+
+/// A lesson's steps, its ending and its challenges; none if the course has no such lesson.
+async fn lesson_outline(slug: &str) -> Result<Option<Outline>, &'static str> {
     let Some(LessonRef(lesson)) = course_lesson(slug).await? else {
-        return Ok(JsValue::NULL);
+        return Ok(None);
     };
     let outline = outline::load().await.map_err(|_| LOAD_FAILED)?;
     let goals = outline.lesson(slug).map_or(&[][..], |lesson| &lesson.goals);
-    let rows = Array::new();
-    let add = |id: &str, number: usize, kind: &str, title: &str, is_optional: bool| {
-        rows.push(&object(&[
-            ("id", id.into()),
-            ("number", number.into()),
-            ("kind", kind.into()),
-            ("title", title.into()),
-            ("isOptional", is_optional.into()),
-        ]));
+    let mut rows = Vec::new();
+    let mut add = |id: &str, number, kind, title: &str, is_optional| {
+        rows.push(OutlineRow {
+            id: id.to_owned(),
+            number,
+            kind,
+            title: title.to_owned(),
+            is_optional,
+        });
     };
     let main_steps = lesson.main_steps();
     for (number, step) in (1..).zip(&lesson.steps) {
@@ -142,8 +162,6 @@ async fn lesson_outline(slug: &str) -> Answer {
             add(&goal.id, 0, "challenge", &goal.title, true);
         }
     }
-    Ok(object(&[
-        ("title", lesson.title.as_str().into()),
-        ("rows", rows.into()),
-    ]))
+    let title = lesson.title.clone();
+    Ok(Some(Outline { title, rows }))
 }

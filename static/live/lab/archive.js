@@ -1,10 +1,6 @@
 // The labs' figures, which the instructor's device keeps until they are discarded.
 
-import { lessonsOf } from "./steps.js";
-import { labCsv } from "./table.js";
-
-/** @import { Figures, KeptLab, Outline } from "./types.js" */
-/** @import { Outlines } from "./words.js" */
+/** @import { Figures, KeptLab, Totals } from "./types.js" */
 
 /**
  * Follows the site's path, and is followed by the room's code and the lab's number. It lacks the
@@ -16,9 +12,7 @@ const KEY_PREFIX = "faultline-labs.v1.";
 export class Archive {
   #storage;
   #prefix;
-  /** @type {Outlines} */
-  #outlines = new Map();
-  /** @type {Promise<unknown>} Figures that wait for an outline must not overwrite later ones. */
+  /** @type {Promise<unknown>} Figures that wait for their file must not overwrite later ones. */
   #turn = Promise.resolve();
 
   /**
@@ -49,18 +43,15 @@ export class Archive {
    * Saves a lab's latest figures, or forgets it if every student has withdrawn theirs. If the storage
    * is full or a lesson does not load, this fails and leaves the earlier figures.
    * @param {Figures} figures
-   * @param {(lesson: string) => Promise<Outline | null>} outlineOf
+   * @param {(lab: Totals) => Promise<string>} csvOf
    */
-  keep({ code, lab }, outlineOf) {
+  keep({ code, lab }, csvOf) {
     const id = `${code}.${lab.number}`;
     const saving = this.#turn.then(async () => {
       if (lab.rows.length === 0) return this.discard(id);
-      for (const lesson of lessonsOf(lab)) {
-        if (!this.#outlines.has(lesson)) this.#outlines.set(lesson, await outlineOf(lesson));
-      }
-      const now = new Date();
+      const csv = await csvOf(lab);
       /** @type {KeptLab} */
-      const kept = { ...lab.assignment, savedAt: now.getTime(), csv: labCsv(lab, this.#outlines, now) };
+      const kept = { ...lab.assignment, savedAt: Date.now(), csv };
       this.#storage.setItem(this.#prefix + id, JSON.stringify(kept));
     });
     this.#turn = saving.catch(() => {});

@@ -9,7 +9,7 @@ const SILENT = "The lesson’s window did not answer. Keep it open during the la
 const channel = new BroadcastChannel("faultline-lab-view");
 
 /**
- * @template {"snapshot" | "outline" | "replay" | "project" | "stop" | "projected"} Kind
+ * @template {"snapshot" | "outline" | "csv" | "replay" | "project" | "stop" | "projected"} Kind
  * @param {Kind} kind The last three answer with the link of the run that is being projected.
  * @param {object} about
  * @returns {Promise<Kind extends keyof Answers ? Answers[Kind] : string | null>}

@@ -26,7 +26,7 @@ export function serveLabView(isHost) {
 /** @param {string} kind @param {Run} about */
 async function answer(kind, about) {
   addStyle();
-  if (kind === "snapshot" || kind === "outline" || kind === "replay") return askPage(kind, about);
+  if (kind === "snapshot" || kind === "outline" || kind === "csv" || kind === "replay") return askPage(kind, about);
   if (kind === "stop") closeDialog();
   if (kind === "project") {
     const address = new URL(`${await askPage("replay", about)}&embed`, location.href);

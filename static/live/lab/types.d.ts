@@ -31,6 +31,8 @@ export type Answers = {
   run: Omit<Run, "place"> & { text: string[] };
   outline: Outline | null;
   replay: string;
+  /** The file of a lab's `totals`, which are given as JSON. */
+  csv: string;
 };
 
 export type Task = {

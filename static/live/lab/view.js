@@ -11,7 +11,6 @@ import { closeDialog, mainButton, openDialog, reasonOf, redraw } from "./parts.j
 import { showReplay } from "./replay.js";
 import { requestLists } from "./requests.js";
 import { lessonsOf, stepTables } from "./steps.js";
-import { labCsv } from "./table.js";
 import { keepAwake } from "./wake-lock.js";
 import { headline, nounOf, students } from "./words.js";
 
@@ -90,8 +89,7 @@ async function closeWithdrawnRuns(lab) {
 async function download() {
   const lab = (await askLab())?.lab;
   if (!lab) throw new Error("No lab is running.");
-  await loadOutlines(lab);
-  saveCsv(lab.assignment.lesson, labCsv(lab, outlines, new Date()));
+  saveCsv(lab.assignment.lesson, await askLesson("csv", { totals: JSON.stringify(lab) }));
 }
 
 function confirmEnd() {

@@ -6,6 +6,7 @@
 
 mod report;
 mod student;
+mod table;
 #[cfg(test)]
 mod tests;
 mod view;
@@ -17,6 +18,7 @@ use serde_json::Value;
 
 use report::{Report, Request};
 use student::{Slot, Student};
+pub use table::{Outline, OutlineRow, Totals};
 pub use view::View;
 
 /// The most runs that wait for the instructor.

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::view::MINUTE_MS;
-use super::{Command, Lab, MAX_RUNS};
+use super::{Command, Lab, MAX_RUNS, Outline, OutlineRow, Totals};
 
 fn start(lab: &mut Lab) {
     let command = json!({"type": "start", "lesson": "06-quorums", "title": "Quorums"});
@@ -235,4 +235,62 @@ fn a_crowd_keeps_the_announcement_small_and_private_and_the_runs_few() {
     assert_eq!(view(&lab, 0).to_string().matches("#/run").count(), MAX_RUNS);
     assert_eq!(lab.requests().len(), 300);
     assert!(!lab.announcement().unwrap().takes_runs);
+}
+
+/// The lab view's download after six minutes, for lessons that each have two steps and an ending.
+fn download(lab: &Lab) -> Vec<String> {
+    let row = |(id, number): (&str, usize)| OutlineRow {
+        id: id.to_owned(),
+        number,
+        kind: "step",
+        title: format!("A \"{id}\", step"),
+        is_optional: false,
+    };
+    let outline = |slug| {
+        let rows = [("first", 1), ("goal", 2), ("(end)", 0)].map(row).into();
+        let title = String::new();
+        (slug, Outline { title, rows })
+    };
+    let totals: Totals = serde_json::from_value(view(lab, 6)).unwrap();
+    let csv = totals.csv(&["01-other", "06-quorums"].map(outline).into(), "noon");
+    csv.split_terminator("\r\n").map(str::to_owned).collect()
+}
+
+#[test]
+fn the_download_has_every_step_of_the_lesson_and_the_visited_steps_of_others() {
+    let mut lab = started();
+    let stale = || progress_report("goal", &["Stale"]);
+    lab.receive("a", stale(), 0);
+    lab.receive("a", with_task(stale(), "hints", 1), 5 * MINUTE_MS);
+    lab.receive("b", with_task(stale(), "isSolved", true), 5 * MINUTE_MS);
+    for lesson in ["01-other", "99-unknown"] {
+        let mut report = progress_report("first", &[]);
+        report["progress"]["place"]["lesson"] = lesson.into();
+        lab.receive(lesson, report, 5 * MINUTE_MS);
+    }
+    assert_eq!(
+        download(&lab),
+        [
+            "saved_at,lesson,step,number,kind,title,here,stuck,reached,solved,used_hints,\
+             saw_solution,failed_attempts,most_often_unmet,unmet_by",
+            r#"noon,06-quorums,first,1,step,"A ""first"", step",0,0,0,0,0,0,0,,"#,
+            r#"noon,06-quorums,goal,2,step,"A ""goal"", step",2,1,4,1,1,0,8,Stale,1"#,
+            r#"noon,06-quorums,(end),,step,"A ""(end)"", step",0,0,0,0,0,0,0,,"#,
+            r#"noon,01-other,first,1,step,"A ""first"", step",1,0,0,0,0,0,0,,"#,
+        ]
+    );
+}
+
+#[test]
+fn the_download_has_no_text_that_a_spreadsheet_would_run() {
+    let goal_line = |condition| {
+        let mut lab = started();
+        lab.receive("a", progress_report("goal", &[condition]), 5 * MINUTE_MS);
+        download(&lab).swap_remove(2)
+    };
+    for formula in ["=1+1", "+1", "-1", "@SUM(A1)", " =1", "＝1+1", " ＠A1"] {
+        let line = goal_line(formula);
+        assert!(line.ends_with(&format!(",\"'{formula}\",1")), "{line}");
+    }
+    assert!(goal_line("a;=1").ends_with(",\"a;=1\",1"));
 }

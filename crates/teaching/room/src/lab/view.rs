@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::report::{Place, Progress, Request, Run, Task};
 use super::student::Student;
@@ -31,25 +31,25 @@ pub struct View {
     requests: Vec<WaitingRequest>,
 }
 
-#[derive(Debug, PartialEq, Serialize)]
+#[derive(Debug, Default, Deserialize, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Row {
-    place: Place,
-    here: usize,
+pub(super) struct Row {
+    pub place: Place,
+    pub here: usize,
     /// How many students at this step are stuck, and the shortest of their waits, in minutes.
-    stuck: Option<(usize, u64)>,
+    pub stuck: Option<(usize, u64)>,
     /// The commonest unmet condition among the students at this step, and how many missed it.
-    unmet: Option<(String, usize)>,
+    pub unmet: Option<(String, usize)>,
     /// The median number of test runs passed by the students at this step who still fail some, and
     /// the total number of test runs.
-    tests: Option<(u16, u16)>,
+    pub tests: Option<(u16, u16)>,
     /// How many students have reached the task. This count and those below include students who
     /// have since moved to another step.
-    reached: usize,
-    solved: usize,
-    hinted: usize,
-    shown: usize,
-    failures: u64,
+    pub reached: usize,
+    pub solved: usize,
+    pub hinted: usize,
+    pub shown: usize,
+    pub failures: u64,
 }
 
 #[derive(Debug, PartialEq, Serialize)]

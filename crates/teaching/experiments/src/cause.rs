@@ -112,11 +112,14 @@ impl Cause {
             {
                 (Some(phrase), _) => ("With", phrase),
                 (None, Some(event)) => ("When", event),
-                (None, None) => ("With", quoted_command(command)),
+                (None, None) => ("With", quoted_command(lab, command)),
             },
             Self::Removed(command) => {
                 let phrase = standing_phrase(command);
-                ("Without", phrase.unwrap_or_else(|| quoted_command(command)))
+                (
+                    "Without",
+                    phrase.unwrap_or_else(|| quoted_command(lab, command)),
+                )
             }
             Self::Seed => ("With", "other random choices".to_owned()),
             Self::Program => ("With", "this program".to_owned()),
@@ -158,9 +161,12 @@ pub(crate) fn setting_phrase(topic: &dyn Topic, spec: &ParamSpec, value: Value) 
     } else {
         "a"
     };
+    let has_acronym = label.chars().skip(1).any(char::is_uppercase);
     match (value, noun.rsplit(' ').next().unwrap_or_default()) {
         (Value::Bool(_), _) => format!("{} {text}", quoted(label)),
-        (Value::Span(Span::ZERO), _) => format!("{} set to {text}", quoted(label)),
+        _ if has_acronym || value == Value::Span(Span::ZERO) => {
+            format!("{} set to {text}", quoted(label))
+        }
         (Value::Span(_), "every") => format!("{article} {noun} {text}"),
         (Value::Span(_), "timeout" | "latency" | "interval" | "backoff" | "time" | "delay") => {
             format!("{article} {noun} of {text}")
@@ -195,8 +201,9 @@ fn event(topic: &dyn Topic, lab: &Lab, command: &TimedCommand) -> Option<String>
         None => {
             let sentence = lab.describe_fault(&command.text)?;
             let (first, rest) = sentence.trim_end_matches('.').split_once(' ')?;
-            // A node that stands for a person keeps its capital.
-            if PEOPLE.contains(&first) {
+            // A name keeps its capital, but "A" is the article even if a node has that name.
+            let is_node = first != "A" && lab.node_names().iter().any(|name| **name == *first);
+            if is_node || PEOPLE.contains(&first) {
                 format!("{first} {rest}")
             } else {
                 format!("{} {rest}", first.to_lowercase())
@@ -221,7 +228,14 @@ fn latency(range: &str) -> String {
     }
 }
 
-fn quoted_command(command: &TimedCommand) -> String {
+/// A command with its time, under the label of the playground's button if it has one.
+fn quoted_command(lab: &Lab, command: &TimedCommand) -> String {
+    let mut actions = lab.info().playground.actions.iter();
+    let button = actions.find(|(_, text)| *text == command.text);
+    let name = button.map_or_else(
+        || label::long(&command.text),
+        |(name, _)| (*name).to_owned(),
+    );
     let at = moment(Time::from_nanos(command.at));
-    format!("{} at {at}", quoted(&label::long(&command.text)))
+    format!("{} at {at}", quoted(&name))
 }

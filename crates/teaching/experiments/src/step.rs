@@ -2,15 +2,14 @@
 //! [template](crate::template), or else only the headline's figure.
 
 use faultline_systems::text::capitalised;
-use faultline_view::comparison::Headline;
 
 use crate::measured::Measured;
-use crate::template::{Claim, Template, TemplateError};
+use crate::template::{Template, TemplateError};
+use crate::topics::headline;
 use crate::{Comparison, Sentence};
 
 /// Stands on both sides of the words for the change.
 const MARK: &str = "**";
-const HEADLINE: &str = "{headline.figure} {headline.subject}";
 
 /// What a step's slider is to say.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,15 +71,7 @@ impl Measured<'_> {
             for report in lab.properties() {
                 figures.add(format!("property.{}", report.name), report.state.name(), "");
             }
-            if let Some(headline) = Headline::of(&lab.view()) {
-                let brief = headline.brief();
-                figures.add("headline.figure", headline.figure.as_str(), "");
-                figures.add(
-                    "headline.subject",
-                    brief[headline.figure.len()..].trim(),
-                    "",
-                );
-            }
+            headline::add(lab, figures);
         }
     }
 
@@ -117,7 +108,8 @@ impl Measured<'_> {
         };
         let mut claims = Vec::new();
         let clause = |&pane: &usize| {
-            let words = self.headline_clause(pane, &mut claims)?;
+            let template = Template::parse(&headline::clause(&self.runs(pane))?).ok()?;
+            let words = self.fill(&template, pane, &mut claims).ok()?;
             let title = self.comparison.titles.get(pane).filter(|_| panes.len() > 1);
             Some(match title {
                 Some(title) => format!("{words} ({title})"),
@@ -137,18 +129,5 @@ impl Measured<'_> {
             claims,
             ..Sentence::default()
         }
-    }
-
-    fn headline_clause(&self, pane: usize, claims: &mut Vec<Claim>) -> Option<String> {
-        let runs = self.runs(pane);
-        runs.now.get("headline.figure")?;
-        let has_earlier = runs.before.and_then(|run| run.get("headline.figure"));
-        let contrast = if has_earlier.is_some() && runs.differs("headline.subject") {
-            " (before: {before headline.figure} {before headline.subject})"
-        } else {
-            "{instead of headline.figure}"
-        };
-        let template = Template::parse(&format!("{HEADLINE}{contrast}")).ok()?;
-        self.fill(&template, pane, claims).ok()
     }
 }

@@ -5,7 +5,7 @@ mod breaker;
 mod bully;
 mod gossip;
 pub(crate) mod hashing;
-mod headline;
+pub(crate) mod headline;
 mod quorums;
 mod raft;
 mod rate_limiting;
@@ -80,11 +80,26 @@ impl Runs<'_> {
         self.before.is_some_and(|before| before.has(name))
     }
 
+    /// A template for a figure's earlier value; empty if that was zero, and so may mean that there
+    /// was nothing to measure.
+    pub fn contrast_if_had(&self, name: &str) -> String {
+        contrast_if(self.had(name), name)
+    }
+
     /// Whether there is an earlier run, in which a figure or a setting reads differently.
     pub fn differs(&self, name: &str) -> bool {
         let words = |figures: &Figures| figures.get(name).map(ToString::to_string);
         self.before
             .is_some_and(|before| words(before) != words(self.now))
+    }
+}
+
+/// A template such as " instead of 3" for a figure, if the two runs' values can be compared.
+fn contrast_if(is_comparable: bool, figure: &str) -> String {
+    if is_comparable {
+        format!("{{instead of {figure}}}")
+    } else {
+        String::new()
     }
 }
 
@@ -114,6 +129,15 @@ impl Rank {
             template: template.into(),
         }
     }
+
+    /// A finding for each template that applies.
+    pub fn says_each(
+        self,
+        templates: impl IntoIterator<Item = Option<String>>,
+    ) -> impl Iterator<Item = Finding> {
+        let templates = templates.into_iter().flatten();
+        templates.map(move |template| self.says(template))
+    }
 }
 
 /// The topic of a system, by its public name.
@@ -133,6 +157,7 @@ pub(crate) fn of(system: &str) -> &'static dyn Topic {
         "registry" => &tallies::REGISTRY,
         "stampede" => &tallies::STAMPEDE,
         "rpc" => &tallies::RPC,
+        "datacenter" => &tallies::DATACENTER,
         _ => &headline::AnySystem,
     }
 }

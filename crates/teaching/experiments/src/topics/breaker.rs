@@ -194,11 +194,7 @@ fn of_one_client(runs: &Runs) -> Vec<Finding> {
     } else {
         [in_vain(""), rejections(runs)]
     };
-    let mut findings: Vec<Finding> = harms
-        .into_iter()
-        .flatten()
-        .map(|harm| Rank::Harm.says(harm))
-        .collect();
+    let mut findings: Vec<Finding> = Rank::Harm.says_each(harms).collect();
     let successes = compared("ok", ["succeeds", "succeed"]);
     if runs.has_fallen("ok") {
         // Fewer attempts may fail just because fewer are made, which is no improvement.

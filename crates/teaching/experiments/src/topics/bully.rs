@@ -6,7 +6,8 @@ use faultline_systems::bully::{Summary, Takeover};
 use faultline_systems::{Lab, Value};
 
 use super::shares::{Share, added_verb};
-use super::{Finding, Rank, Runs, Topic};
+use super::{Finding, Rank, Runs, Topic, contrast_if};
+use crate::cause::Cause;
 use crate::question::Changes;
 use crate::{Figures, Question};
 
@@ -49,6 +50,9 @@ const QUESTIONS: &[Question] = &[
     },
 ];
 
+const SUCCESSION: &str =
+    "node {successor} {successor_returned|0: takes over|leads again} after {takeover_ms}";
+
 pub(super) struct Bully;
 
 impl Topic for Bully {
@@ -84,6 +88,7 @@ impl Topic for Bully {
         figures.add("election_messages", summary.election_messages, "");
         figures.add("false_alarms", summary.false_alarms, "");
         figures.add("leaders_apart", summary.are_leaders_apart, "");
+        add_later_figures(lab, since, figures);
         let takeover = match since {
             Time::ZERO => summary.takeover,
             _ => Takeover::following(lab, since),
@@ -98,8 +103,12 @@ impl Topic for Bully {
 
     fn findings(&self, runs: &Runs) -> Vec<Finding> {
         let now = runs.now;
-        let mut findings = harms(runs);
+        if was_split(runs) {
+            return after_split(runs);
+        }
         let is_split = is_split(now);
+        let mut findings = Vec::from_iter(is_split.then(|| overlap(runs)));
+        findings.extend(disagreement(runs));
         if added_verb(runs).is_some() && !now.has("election_follows") {
             findings.push(
                 Rank::Effect
@@ -162,54 +171,126 @@ impl Topic for Bully {
     }
 }
 
+/// Divides the run at the reader's action, by replaying a copy up to that.
+fn add_later_figures(lab: &Lab, since: Time, figures: &mut Figures) {
+    let Some(just_before) = since.as_nanos().checked_sub(1) else {
+        return;
+    };
+    let mut copy = lab.untraced();
+    copy.seek(Time::from_nanos(just_before).min(lab.now()), u64::MAX);
+    let metrics = copy.metrics().into_iter();
+    for (_, count) in metrics.filter(|(name, _)| **name == *"leaders") {
+        figures.add("leaders_already", count, "");
+    }
+    copy.seek(since.min(lab.now()), u64::MAX);
+    let [earlier, whole] = [&copy, lab].map(Summary::of);
+    figures.add(
+        "later_leaderless_ms",
+        whole.leaderless - earlier.leaderless,
+        "ms",
+    );
+    figures.add(
+        "later_two_leaders_ms",
+        whole.several - earlier.several,
+        "ms",
+    );
+}
+
+/// Whether the cluster had split before the reader acted, so that the run's totals would mislead.
+fn was_split(runs: &Runs) -> bool {
+    let now = runs.now;
+    // A command that was moved to a later time changes the run from its old time on.
+    let starts_at_command = runs.cause.is_some_and(
+        |cause| matches!(cause, Cause::Added(command, _) if command.at == cause.time().as_nanos()),
+    );
+    if !starts_at_command || now.get("leaders_already").is_none() {
+        return false;
+    }
+    let earlier = |name: &str| now.number(name) - now.number(&format!("later_{name}"));
+    let longest_handover = earlier("leaderless_ms").min(now.number("param.timeout"));
+    now.number("leaders_already") > 1.0 || earlier("two_leaders_ms") > longest_handover
+}
+
+/// Describes only the part of the run that follows a command.
+fn after_split(runs: &Runs) -> Vec<Finding> {
+    let now = runs.now;
+    let overlap = "later_two_leaders_ms";
+    let contrast = runs.contrast_if_had("later_two_leaders_ms");
+    let mut findings = Vec::new();
+    if now.has(overlap) {
+        findings.push(Rank::Harm.says(format!(
+            "{{leaders_already|<2: leaders overlap again, for|2: two nodes already lead, and \
+             leaders overlap for another|# nodes already lead, and leaders overlap for another}} \
+             {{{overlap}}}{contrast}"
+        )));
+    } else if now.number("leaders_already") > 1.0 || runs.had(overlap) {
+        findings.push(Rank::Effect.says(
+            "leaders {leaders_already|<2: do not overlap again|stop overlapping}\
+             {before later_two_leaders_ms|0:|, where before they did for another #}",
+        ));
+    }
+    findings.extend(disagreement(runs));
+    if now.has("successor") {
+        findings.push(Rank::Effect.says(SUCCESSION));
+    } else if now.has("leaders") && runs.differs("later_leaderless_ms") {
+        findings.push(Rank::Effect.says(
+            "from then on, the cluster spends {later_leaderless_ms} without a leader\
+             {instead of later_leaderless_ms}",
+        ));
+    } else if !now.has("election_follows") && now.number("leaders") <= 1.0 {
+        findings.push(Rank::Effect.says("no election follows"));
+    }
+    if now.number("leaders") > 1.0 {
+        findings.push(Rank::Harm.says("the run ends with {leaders} leaders{instead of leaders}"));
+    } else if now.has("leaders") && now.number("followers") == now.number("nodes_up") {
+        findings.push(Rank::Effect.says("node {leader} leads in the end"));
+    }
+    findings
+}
+
 /// Whether several leaders are the story of a run, and not just an overlap as one hands over.
 fn is_split(now: &Figures) -> bool {
     let longest_handover = now.number("leaderless_ms").min(now.number("param.timeout"));
     now.number("leaders") > 1.0 || now.number("two_leaders_ms") > longest_handover
 }
 
-fn harms(runs: &Runs) -> Vec<Finding> {
+/// The harm of several leaders, over the whole run.
+fn overlap(runs: &Runs) -> Finding {
+    let contrast = runs.contrast_if_had("two_leaders_ms");
+    // The peak may have come before the reader's command.
+    let leaders = if added_verb(runs).is_some() && !runs.differs("leaders_max") {
+        "{leaders_max|2: two|several}"
+    } else {
+        "{leaders_max|2: two|up to #}"
+    };
+    let ending = match runs.now.number("leaders_max") {
+        2.0 => "{leaders|2:, and still do at the end|}",
+        _ => "{leaders|<2:|2:, and two still do at the end|, and # still do at the end}",
+    };
+    Rank::Harm.says(format!(
+        "{leaders} nodes lead at once, for a total of {{two_leaders_ms}}{contrast}{ending}"
+    ))
+}
+
+/// The harm of a run that ends with no leader, or with one that some nodes do not follow.
+fn disagreement(runs: &Runs) -> Option<Finding> {
     let now = runs.now;
-    let mut harms = Vec::new();
-    if is_split(now) {
-        let contrast = if runs.had("two_leaders_ms") {
-            "{instead of two_leaders_ms}"
-        } else {
-            ""
-        };
-        // The peak may have come before the reader's command.
-        let leaders = if added_verb(runs).is_some() && !runs.differs("leaders_max") {
-            "{leaders_max|2: two|several}"
-        } else {
-            "{leaders_max|2: two|up to #}"
-        };
-        let ending = match now.number("leaders_max") {
-            2.0 => "{leaders|2:, and still do at the end|}",
-            _ => "{leaders|<2:|2:, and two still do at the end|, and # still do at the end}",
-        };
-        harms.push(format!(
-            "{leaders} nodes lead at once, for a total of {{two_leaders_ms}}{contrast}{ending}"
-        ));
-    }
     let followers = Share {
         part: "followers",
         whole: "nodes_up",
         noun: "running node",
     };
-    if !now.has("leaders") {
-        let template = "the run ends with no leader, and has had none for a total of \
-                        {leaderless_ms}{instead of leaderless_ms}";
-        harms.push(template.to_owned());
-    } else if now.number("leaders") == 1.0 && now.number("followers") < now.number("nodes_up") {
-        harms.push(format!(
+    let template = match now.number("leaders") {
+        0.0 => "the run ends with no leader, and has had none for a total of \
+                {leaderless_ms}{instead of leaderless_ms}"
+            .to_owned(),
+        1.0 if now.number("followers") < now.number("nodes_up") => format!(
             "the run ends with only {} recognising node {{leader}} as leader",
             followers.words(runs)
-        ));
-    }
-    harms
-        .into_iter()
-        .map(|harm| Rank::Harm.says(harm))
-        .collect()
+        ),
+        _ => return None,
+    };
+    Some(Rank::Harm.says(template))
 }
 
 /// Who takes over, and what that costs.
@@ -220,15 +301,11 @@ fn succession(runs: &Runs) -> Vec<Finding> {
     } else {
         ""
     };
-    let contrast = if runs.had("leaderless_ms") && now.has("leaders") {
-        "{instead of leaderless_ms}"
-    } else {
-        ""
-    };
-    let mut findings = vec![Rank::Effect.says(format!(
-        "node {{successor}} {{successor_returned|0: takes over|leads again}} after \
-         {{takeover_ms}}{total}{contrast}"
-    ))];
+    let contrast = contrast_if(
+        runs.had("leaderless_ms") && now.has("leaders"),
+        "leaderless_ms",
+    );
+    let mut findings = vec![Rank::Effect.says(format!("{SUCCESSION}{total}{contrast}"))];
     if now.has("successor_returned") {
         findings.push(Rank::Detail.says("no other node has replaced it by then"));
         return findings;
@@ -237,11 +314,7 @@ fn succession(runs: &Runs) -> Vec<Finding> {
     if !is_split(now) && !runs.differs("param.poll_every") {
         findings.push(Rank::Detail.says(format!(
             "that election takes {{takeover_messages|1: # message|# messages}}{}",
-            if runs.had("successor_returned") {
-                ""
-            } else {
-                "{instead of takeover_messages}"
-            }
+            contrast_if(!runs.had("successor_returned"), "takeover_messages")
         )));
     }
     if now.number("leaders") == 1.0 && now.number("leader") > now.number("successor") {

@@ -7,7 +7,7 @@ use faultline_systems::text::{counted, listed};
 use faultline_systems::{Lab, Value};
 
 use super::shares::{Share, added_verb};
-use super::{Finding, Rank, Runs, Topic};
+use super::{Finding, Rank, Runs, Topic, contrast_if};
 use crate::question::Changes;
 use crate::{Figures, Question};
 
@@ -202,13 +202,7 @@ fn shortfall(runs: &Runs) -> Option<String> {
 fn spread(runs: &Runs) -> Vec<Finding> {
     let now = runs.now;
     let is_comparable = was_complete(runs);
-    let contrast = |name: &str| {
-        if is_comparable {
-            format!("{{instead of {name}}}")
-        } else {
-            String::new()
-        }
-    };
+    let contrast = |name: &str| contrast_if(is_comparable, name);
     let everyone = if now.number("nodes_up") < now.number("param.nodes") {
         "every live node"
     } else {

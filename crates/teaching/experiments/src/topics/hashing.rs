@@ -14,7 +14,7 @@ use faultline_systems::text::counted;
 use faultline_systems::{Lab, Value};
 
 use super::shares::{Share, added_verb};
-use super::{Finding, Rank, Runs, Topic};
+use super::{Finding, Rank, Runs, Topic, contrast_if};
 use crate::question::Changes;
 use crate::{Figures, Question};
 
@@ -268,11 +268,7 @@ fn harms(runs: &Runs, is_about_move: bool) -> Vec<Finding> {
             moves(runs, "must ")
         )),
         (true, _) => {
-            let contrast = if runs.had("copies_awaited") {
-                "{instead of copies_awaited}"
-            } else {
-                ""
-            };
+            let contrast = runs.contrast_if_had("copies_awaited");
             harms.push(format!(
                 "the run ends with {awaited} still to be moved{contrast}"
             ));
@@ -385,11 +381,7 @@ fn costs(runs: &Runs) -> Vec<Finding> {
     let is_overloaded = runs.now.number("load_max_over_mean") >= OVERLOAD_FACTOR;
     if (costs.is_empty() || is_overloaded) && !runs.now.has("keys_misplaced") {
         // The earlier run's load is no guide if its keys were not in place.
-        let contrast = if runs.had("keys_misplaced") {
-            ""
-        } else {
-            "{instead of load_max_over_mean:2}"
-        };
+        let contrast = contrast_if(!runs.had("keys_misplaced"), "load_max_over_mean:2");
         costs.push(Rank::Detail.says(format!("{FULLEST}{contrast}")));
     }
     costs
@@ -397,11 +389,7 @@ fn costs(runs: &Runs) -> Vec<Finding> {
 
 fn balance(runs: &Runs) -> Vec<Finding> {
     let now = runs.now;
-    let contrast = if runs.had("keys_misplaced") {
-        ""
-    } else {
-        "{instead of keys_max}"
-    };
+    let contrast = contrast_if(!runs.had("keys_misplaced"), "keys_max");
     let load = match now.number("members") {
         1.0 => "the only node holds every key".to_owned(),
         _ => format!("{FULLEST}: {{keys_max|1: # key|# keys}}{contrast}"),

@@ -106,8 +106,7 @@ impl Topic for Quorums {
     fn findings(&self, runs: &Runs) -> Vec<Finding> {
         let now = runs.now;
         let harms = [failures(runs), unanswered(runs), stoppage(runs)];
-        let harms = harms.into_iter().flatten();
-        let mut findings: Vec<_> = harms.map(|harm| Rank::Harm.says(harm)).collect();
+        let mut findings: Vec<_> = Rank::Harm.says_each(harms).collect();
         let is_available = findings.is_empty();
         if now.has("reads_stale") {
             let none = if runs.before.is_some() && !runs.had("reads_stale") && is_available {
@@ -135,8 +134,7 @@ impl Topic for Quorums {
         // One more request shifts the later ones' random delays, which is no effect of its own.
         let is_one_request = matches!(added_verb(runs), Some("read" | "write"));
         let latency = (is_available && !is_one_request).then(|| latency(runs));
-        let details = details.into_iter().chain(latency).flatten();
-        findings.extend(details.map(|detail| Rank::Detail.says(detail)));
+        findings.extend(Rank::Detail.says_each(details.into_iter().chain(latency)));
         findings
     }
 
@@ -286,7 +284,12 @@ fn why_failing(runs: &Runs) -> Option<String> {
         ("reads_failed", "read", to_read),
         ("writes_failed", "write", "param.w"),
     ];
-    let failing: Vec<_> = quorums.iter().filter(|(name, ..)| now.has(name)).collect();
+    let mut failing: Vec<_> = quorums.iter().filter(|(name, ..)| now.has(name)).collect();
+    // A quorum that exceeds the cluster explains only its own failures.
+    let is_impossible = |size: &str| now.number(size) > now.number("param.n");
+    if failing.iter().any(|(.., size)| is_impossible(size)) {
+        failing.retain(|(.., size)| is_impossible(size));
+    }
     let needs = match failing[..] {
         [(_, noun, size)] => format!("a {noun} needs {{{size}|1: # replica|# replicas}}"),
         _ if now.number(to_read) == now.number("param.w") => {

@@ -2,7 +2,8 @@
 //! figure.
 
 use faultline_sim::Time;
-use faultline_systems::{Lab, MetricValue};
+use faultline_systems::{Lab, MetricValue, NodeReport};
+use faultline_view::NodeStatus;
 
 use super::{Finding, Rank, Runs, Topic};
 use crate::Figures;
@@ -152,16 +153,34 @@ pub(super) const RPC: Tallies = Tallies {
     events: &[],
 };
 
+pub(super) const DATACENTER: Tallies = Tallies {
+    harms: &[["overflowed", "queue overflows", "queues overflow"]],
+    requests: None,
+    effect: "the latest simulation answers {requests_ok} of {requests_sent|1: # request|# requests}\
+             {instead of requests_ok}",
+    details: &[[
+        "max_rate",
+        "the design sustains {max_rate} requests a second",
+    ]],
+    events: &[],
+};
+
 impl Topic for Tallies {
     fn event(&self, command: &[&str]) -> Option<String> {
         let [_, clause] = self.events.iter().find(|[verb, _]| *verb == command[0])?;
         Some(clause.replace('_', command.get(1).copied().unwrap_or_default()))
     }
 
-    fn measure(&self, _lab: &Lab, _since: Time, figures: &mut Figures) {
+    fn measure(&self, lab: &Lab, _since: Time, figures: &mut Figures) {
         if let Some([made, answered]) = self.requests {
             let unanswered = figures.number(made) - figures.number(answered);
             figures.add("unanswered", MetricValue::Int(unanswered as i64), "");
+            let is_down = |clients: NodeReport| clients.status == NodeStatus::Down;
+            figures.add(
+                "clients_down",
+                lab.inspect("clients").is_some_and(is_down),
+                "",
+            );
         }
         if figures.get("weight_canary").is_some() {
             figures.add(
@@ -173,13 +192,13 @@ impl Topic for Tallies {
     }
 
     fn findings(&self, runs: &Runs) -> Vec<Finding> {
-        let mut findings = vec![Rank::Effect.says(self.effect)];
+        let mut findings = vec![Rank::Effect.says(self.effect(runs))];
         if let Some([made, _]) = self.requests
             && runs.now.number("unanswered") > runs.now.number(made) * IN_FLIGHT_SHARE_MAX
         {
             let words = [
-                "request is still waiting at the end",
-                "requests are still waiting at the end",
+                "request is unanswered at the end",
+                "requests are unanswered at the end",
             ];
             findings.extend(harm(runs, "unanswered", words));
         }
@@ -187,14 +206,27 @@ impl Topic for Tallies {
             findings.extend(harm(runs, name, [one, many]));
         }
         for [name, template] in self.details {
-            if runs.now.has(name) && (runs.before.is_none() || runs.differs(name)) {
-                // A time of zero may mean that there was nothing to measure.
-                let contrast = runs.had(name).then(|| format!("{{instead of {name}}}"));
-                let contrast = contrast.unwrap_or_default();
+            // Clients that are down wait for nothing, although their requests go on ageing.
+            let is_real = *name != "total_ms" || !runs.now.has("clients_down");
+            if is_real && runs.now.has(name) && (runs.before.is_none() || runs.differs(name)) {
+                let contrast = runs.contrast_if_had(name);
                 findings.push(Rank::Detail.says(format!("{template}{contrast}")));
             }
         }
         findings
+    }
+}
+
+impl Tallies {
+    /// The main finding, which avoids "no replies instead of 9".
+    fn effect(&self, runs: &Runs) -> String {
+        let (words, contrast) = self.effect.rsplit_once("{instead of ").unwrap_or_default();
+        let name = contrast.trim_end_matches('}');
+        if runs.had(name) && !runs.now.has(name) {
+            format!("{words}, compared with {{before {name}}} before")
+        } else {
+            self.effect.to_owned()
+        }
     }
 }
 

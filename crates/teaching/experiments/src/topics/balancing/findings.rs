@@ -2,7 +2,7 @@
 
 use crate::Figures;
 use crate::topics::requests::{compared, stalled};
-use crate::topics::{Finding, Rank, Runs};
+use crate::topics::{Finding, Rank, Runs, contrast_if};
 
 /// Shares are uneven if one is further than this fraction from an equal share.
 const EVEN_SHARE_TOLERANCE: f64 = 0.3;
@@ -41,12 +41,7 @@ pub(super) fn of(runs: &Runs) -> Vec<Finding> {
         shares(runs),
         latency(runs).filter(|_| !is_harmed),
     ];
-    findings.extend(
-        details
-            .into_iter()
-            .flatten()
-            .map(|detail| Rank::Detail.says(detail)),
-    );
+    findings.extend(Rank::Detail.says_each(details));
     findings
 }
 
@@ -242,11 +237,7 @@ fn shares(runs: &Runs) -> Option<String> {
         return is_telling.then(|| template.to_owned());
     }
     let figure = format!("odd_server_share_percent:{}", u8::from(share < 10.0));
-    let contrast = if runs.differs("odd_server") {
-        String::new()
-    } else {
-        format!("{{instead of {figure}}}")
-    };
+    let contrast = contrast_if(!runs.differs("odd_server"), &figure);
     Some(format!(
         "server {{odd_server}} gets {{{figure}}} of all requests{contrast}"
     ))
@@ -257,11 +248,10 @@ fn latency(runs: &Runs) -> Option<String> {
     let now = runs.now;
     let is_shown = now.text("headline_shows") == "queues" && now.text("param.line_up") != "on";
     let had_failures = FAILURES[..3].iter().any(|(name, ..)| runs.had(name));
-    let contrast = if had_failures || !runs.had("latency_ms_p95") {
-        ""
-    } else {
-        "{instead of latency_ms_p95}"
-    };
+    let contrast = contrast_if(
+        !had_failures && runs.had("latency_ms_p95"),
+        "latency_ms_p95",
+    );
     (is_shown && now.has("latency_ms_p95"))
         .then(|| format!("the p95 latency is {{latency_ms_p95}}{contrast}"))
 }

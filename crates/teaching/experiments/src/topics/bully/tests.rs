@@ -211,3 +211,20 @@ fn an_election_is_not_put_down_to_the_crash_of_a_follower() {
     let early = sentence(&[(2_000, "crash 2")]);
     assert!(!early.contains("takes over"), "{early}");
 }
+
+#[test]
+fn a_fault_on_a_split_cluster_is_described_by_what_follows_it() {
+    let trial = |commands| Trial::new("bully", PARTITION, Changes::commands(commands), None);
+    let crash = trial(&[(20_000, "crash 1")]);
+    crash.assert_says(
+        "When node 1 crashes at 20 s, two nodes already lead, and leaders overlap for another \
+         10 s, as before. The run ends with 2 leaders, as before.",
+    );
+    let heal = trial(&[(20_000, "heal")]);
+    let [before, after] = summaries(&heal).map(|summary| summary.several);
+    let rest = seconds(after + Span::from_secs(10) - before);
+    heal.assert_says(&format!("overlap for another {rest} instead of 10 s."));
+    heal.assert_says("Node 5 leads in the end.");
+    assert!(!heal.sentence.contains("for a total of"));
+    trial(&[(20_000, "crash 5")]).assert_says("The run ends with 2 leaders, as before.");
+}

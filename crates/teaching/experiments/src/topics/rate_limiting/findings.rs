@@ -53,12 +53,7 @@ pub(super) fn of(runs: &Runs) -> Vec<Finding> {
         // The limiter's own counts would not match the responses, if those are lost or late.
         limit().filter(|_| !is_disturbed),
     ];
-    findings.extend(
-        details
-            .into_iter()
-            .flatten()
-            .map(|detail| Rank::Detail.says(detail)),
-    );
+    findings.extend(Rank::Detail.says_each(details));
     // What the fault has left as it was comes after what it has changed.
     findings.extend(
         unaffected

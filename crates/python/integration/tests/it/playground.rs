@@ -5,7 +5,8 @@ use faultline_course::{Course, Run, Session, playground};
 use faultline_sim::{Span, Time};
 use faultline_systems::{Standing, SystemInfo, registry};
 
-use crate::claims::draw::assert_true_claims;
+use crate::claims::check::Checked;
+use crate::claims::draw::{assert_true_claims, opened};
 use crate::engine::try_record;
 use crate::lessons::{course, settle};
 use crate::settings;
@@ -164,17 +165,38 @@ fn the_playgrounds_with_a_program_are_legible_at_every_main_setting() {
     }
 }
 
+/// Runs a session's program, unless that refuses the settings.
+fn record(session: &mut Session) {
+    if let Some(Ok(recorded)) = session.wanted_recording().as_ref().map(try_record) {
+        session.play(recorded).unwrap();
+    }
+}
+
 #[test]
 fn the_playgrounds_with_a_program_claim_only_what_their_runs_measure() {
-    let record = |session: &mut Session| {
-        if let Some(Ok(recorded)) = session.wanted_recording().as_ref().map(try_record) {
-            session.play(recorded).unwrap();
-        }
-    };
     let systems = course().systems().into_iter();
     for system in systems.filter(|system| settings::needs_program(system)) {
         assert_true_claims(system, faultline_testing::seeds(1, 6), record);
     }
+}
+
+#[test]
+fn a_protocols_wrong_metric_or_headline_is_contradicted_by_its_events() {
+    let systems = course().systems();
+    let outbox = systems.iter().find(|system| system.name == "outbox");
+    let before = playground::opening(outbox.unwrap());
+    let after = Run {
+        seed: before.seed + 1,
+        ..before.clone()
+    };
+    let [before, after] = [before, after].map(|run| opened(run, record));
+    let mut checked = Checked::of([&before, &after]);
+    assert_eq!(checked.faults(), [""; 0]);
+    for name in ["orders_shipped", "overpaid"] {
+        let wrong = checked.value_of(name) + 1.0;
+        checked.assert_rejects(name, wrong, "", "but the trace gives");
+    }
+    checked.assert_rejects("headline.figure", "$21", "$21", "but the trace gives");
 }
 
 #[test]

@@ -16,8 +16,8 @@ const TERMS: [&str; 3] = ["p50", "p95", "p99"];
 pub struct Checked {
     pub summary: Summary,
     /// Before the change, and after it.
-    pub facts: [Vec<Facts>; 2],
-    pub titles: Vec<String>,
+    facts: [Vec<Facts>; 2],
+    titles: Vec<String>,
 }
 
 impl Checked {
@@ -86,6 +86,34 @@ impl Checked {
         faults.sort();
         faults.dedup();
         faults
+    }
+
+    pub fn value_of(&self, name: &str) -> f64 {
+        let figures = self.summary.figures(Side::After, 0).unwrap();
+        figures.get(name).unwrap().number().unwrap()
+    }
+
+    /// Fails unless the checker reports this fault once the sentence claims a value, in these words.
+    #[track_caller]
+    pub fn assert_rejects(
+        &mut self,
+        name: &str,
+        value: impl Into<MetricValue>,
+        words: &str,
+        fault: &str,
+    ) {
+        let figures = self.summary.figures(Side::After, 0).unwrap();
+        let mut figure = figures.get(name).unwrap().clone();
+        figure.value = value.into();
+        self.summary.sentence.claims.push(Claim {
+            side: Side::After,
+            pane: 0,
+            figure,
+            words: words.to_owned(),
+        });
+        let faults = self.faults().join("\n");
+        self.summary.sentence.claims.pop();
+        assert!(faults.contains(name) && faults.contains(fault), "{faults}");
     }
 
     fn facts_of(&self, side: Side, pane: usize) -> &Facts {

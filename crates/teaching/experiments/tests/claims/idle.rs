@@ -1,10 +1,6 @@
 //! A setting that a run ignores says so, and the advice that follows has been tried.
 
-use faultline_run::{Panes, Run};
-use faultline_session::playground;
-
 use crate::check::Checked;
-use crate::draw::opened;
 
 /// A system, some parameters, another parameter, and its values for which those are ignored.
 const IGNORED_PARAMS: &[(&str, &[&str], &str, &[&str])] = &[
@@ -51,15 +47,9 @@ const IGNORED_PARAMS: &[(&str, &[&str], &str, &[&str])] = &[
 ];
 
 fn sentence(system: &str, settings: &[(&str, &str)], param: &str, values: [&str; 2]) -> String {
-    let system = faultline_systems::find(system).unwrap();
-    let [before, after] = values.map(|value| {
-        let mut run: Run = playground::opening(system);
-        for (name, value) in settings.iter().chain(&[(param, value)]) {
-            run.set(Panes::All, &[((*name).to_owned(), (*value).to_owned())]);
-        }
-        opened(run, |_| {})
-    });
-    Checked::of([&before, &after]).summary.sentence.to_string()
+    let changes = [(param, values[0]), (param, values[1])];
+    let checked = Checked::in_playground(system, &[settings, &changes].concat(), None);
+    checked.summary.sentence.to_string()
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Every claim of a sentence, the headline and the chart agree with the run's trace, for random
 //! settings and faults in each playground. The oracles read only the trace and the settings, and
-//! share no code with the systems' metrics or the topics.
+//! share no code with the systems' metrics or the topics. `oracles/replayed.rs` lists the exceptions.
 //!
 //! That finds false claims, but not clumsy ones. To read a sample with its settings:
 //!
@@ -15,10 +15,9 @@
 
 mod check;
 mod draw;
-mod false_requests;
+mod false_claims;
 mod idle;
 mod oracles;
-mod replication;
 mod trace;
 
 macro_rules! test_each {

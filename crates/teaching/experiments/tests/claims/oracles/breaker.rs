@@ -6,8 +6,8 @@ use faultline_sim::{Span, Time};
 use faultline_systems::LogEntry;
 
 use super::Facts;
-use super::requests::{Open, add_waiting, cause, effects, field, node};
-use crate::trace::Trace;
+use super::requests::{Open, add_waiting};
+use crate::trace::{Trace, field, node, optional_field};
 
 #[derive(Default)]
 struct Tally<'a> {
@@ -48,13 +48,13 @@ impl<'a> Tally<'a> {
             ("crashed" | "paused", _) => self.is_stopped = true,
             ("resumed", _) => self.is_stopped = false,
             ("restarted", _) => (self.is_failing, self.is_stopped, self.held) = (false, false, 0),
-            ("delivered", _) if !effects(trace, entry).any(|reply| &*reply.label == "Error") => {
+            ("delivered", _) if !trace.effects(entry).any(|reply| &*reply.label == "Error") => {
                 self.held += 1;
                 self.held_max = self.held_max.max(self.held);
             }
             ("sent", "Reply") => self.held -= 1,
             ("sent", _) => {
-                let is_error = field::<String>(entry, "outcome")
+                let is_error = optional_field::<String>(entry, "outcome")
                     .unwrap()
                     .starts_with("500");
                 self.count("errors", is_error);
@@ -70,10 +70,10 @@ impl<'a> Tally<'a> {
         let open = self.open.entry(node(entry)).or_default();
         match (entry.kind, &*entry.label) {
             ("sent", _) => {
-                open.0.insert(field::<u32>(entry, "number").unwrap(), entry);
+                open.0.insert(field(entry, "number"), entry);
                 self.attempts.push(entry.at);
             }
-            ("delivered", reply) => match open.0.remove(&field::<u32>(entry, "number").unwrap()) {
+            ("delivered", reply) => match open.0.remove(&field(entry, "number")) {
                 Some(sent) if reply == "Reply" => {
                     self.successes.push(entry.at);
                     if attempt_number(trace, sent) == 1 {
@@ -91,7 +91,7 @@ impl<'a> Tally<'a> {
             }
             // A request that is due, but is not sent, has been rejected by the breaker.
             ("timer_fired", timer) => {
-                let is_rejected = !effects(trace, entry).any(|effect| effect.kind == "sent");
+                let is_rejected = !trace.effects(entry).any(|effect| effect.kind == "sent");
                 self.count("retries", timer == "Retry");
                 self.count("spared", is_rejected);
                 self.count("failed", is_rejected);
@@ -116,8 +116,9 @@ impl<'a> Tally<'a> {
 }
 
 fn attempt_number(trace: &Trace, sent: &LogEntry) -> i64 {
-    cause(trace, sent)
-        .and_then(|timer| field(timer, "try"))
+    trace
+        .cause(sent)
+        .and_then(|timer| optional_field(timer, "try"))
         .unwrap_or(1)
 }
 

@@ -6,8 +6,8 @@ use faultline_sim::{Span, Time};
 use faultline_systems::LogEntry;
 
 use super::Facts;
-use super::cluster::{Cluster, events, node};
-use crate::trace::Trace;
+use super::cluster::{Cluster, events};
+use crate::trace::{Trace, node};
 
 #[derive(Clone, Copy, Default)]
 struct Belief {
@@ -32,16 +32,21 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
     let mut cluster = Cluster::default();
     let mut beliefs: BTreeMap<u32, Belief> = BTreeMap::new();
     let running = |cluster: &Cluster, id: u32| cluster.is_running(&id.to_string());
+    let later = |from: Time, to: Time| to.max(trace.since).since(from.max(trace.since));
     let (mut leaders, mut leaders_max): (Vec<u32>, usize) = (Vec::new(), 0);
     // The time spent with no leader, with one, and with several.
     let (mut spans, mut previous) = ([Span::ZERO; 3], Time::ZERO);
+    // The same from the reader's action on, and how many nodes led just before it.
+    let (mut later_spans, mut leaders_already) = ([Span::ZERO; 3], 0);
     let mut elections = 0_u64;
     let (mut messages, mut false_alarms, mut election_follows) = (0_u64, 0_u64, false);
     let mut vacancies: Vec<Vacancy> = Vec::new();
     let (mut vacant, mut last_leader, mut counts_from) = (None, None, None);
     for event in events(trace) {
         let now = event[0].at;
-        spans[leaders.len().min(2)] += now.since(std::mem::replace(&mut previous, now));
+        spans[leaders.len().min(2)] += now.since(previous);
+        later_spans[leaders.len().min(2)] += later(previous, now);
+        previous = now;
         for entry in event {
             cluster.follow(entry);
             let Ok(id) = node(entry).parse::<u32>() else {
@@ -75,6 +80,9 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
         let leading = up().filter(|(id, belief)| belief.leader == Some(**id));
         leaders = leading.map(|(id, _)| *id).collect();
         leaders_max = leaders_max.max(leaders.len());
+        if now < trace.since {
+            leaders_already = leaders.len();
+        }
         let Some(&leader) = leaders.last() else {
             vacant = vacant.or(Some((now, messages)));
             counts_from = None;
@@ -99,6 +107,7 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
         }
     }
     spans[leaders.len().min(2)] += trace.end.since(previous);
+    later_spans[leaders.len().min(2)] += later(previous, trace.end);
 
     let leader = leaders.last().copied();
     let up = || beliefs.iter().filter(|(id, _)| running(&cluster, **id));
@@ -118,6 +127,9 @@ pub fn add(trace: &Trace, facts: &mut Facts) {
     facts.add("nodes_up", up().count());
     facts.add("leaderless_ms", spans[0]);
     facts.add("two_leaders_ms", spans[2]);
+    facts.add("leaders_already", leaders_already);
+    facts.add("later_leaderless_ms", later_spans[0]);
+    facts.add("later_two_leaders_ms", later_spans[2]);
     facts.add("elections", elections);
     facts.add("election_messages", messages);
     facts.add("election_follows", election_follows);

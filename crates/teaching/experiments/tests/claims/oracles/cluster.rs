@@ -2,11 +2,10 @@
 //! messages are in flight.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::str::FromStr;
 
 use faultline_systems::LogEntry;
 
-use crate::trace::Trace;
+use crate::trace::{Trace, node};
 
 /// The kinds of entry that only result from another.
 const EFFECTS: [&str; 8] = [
@@ -25,21 +24,6 @@ pub fn events(trace: &Trace) -> impl Iterator<Item = &[LogEntry]> {
     trace
         .entries
         .chunk_by(|_, next| EFFECTS.contains(&next.kind))
-}
-
-pub fn node(entry: &LogEntry) -> &str {
-    entry.node.as_deref().unwrap_or_default()
-}
-
-pub fn peer(entry: &LogEntry) -> &str {
-    entry.peer.as_deref().unwrap_or_default()
-}
-
-/// A field of an entry's payload.
-pub fn field<T: FromStr>(entry: &LogEntry, name: &str) -> T {
-    let found = entry.fields.iter().find(|(field, _)| **field == *name);
-    let value = found.and_then(|(_, value)| value.parse().ok());
-    value.unwrap_or_else(|| panic!("no {name} in {entry:?}"))
 }
 
 #[derive(Default)]

@@ -6,8 +6,8 @@ use faultline_sim::{Span, Time};
 use faultline_systems::LogEntry;
 
 use super::Facts;
-use super::cluster::{Cluster, events, node, peer};
-use crate::trace::Trace;
+use super::cluster::{Cluster, events};
+use crate::trace::{Trace, node, peer};
 
 /// The life and the number of each updated node's version.
 type Vector = BTreeMap<String, (u32, u32)>;

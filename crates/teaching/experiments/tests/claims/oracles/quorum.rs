@@ -7,8 +7,8 @@ use faultline_sim::{Span, Time};
 use faultline_systems::LogEntry;
 
 use super::Facts;
-use super::cluster::{Cluster, events, field, node, peer};
-use crate::trace::Trace;
+use super::cluster::{Cluster, events};
+use crate::trace::{Trace, field, node, peer};
 
 const CLIENTS: [&str; 3] = ["client", "Alice", "Bob"];
 

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use faultline_sim::{Span, Time};
 
 use super::Facts;
-use super::requests::{Open, add_waiting, effects, field, node};
-use crate::trace::Trace;
+use super::requests::{Open, add_waiting};
+use crate::trace::{Trace, field, node};
 
 const TIMEOUT: Span = Span::from_secs(5);
 /// The chart's second moves in steps of this many nanoseconds.
 const STEP_NS: u64 = 100_000_000;
 
-/// What one user saw.
+/// One user's requests, by their outcomes.
 #[derive(Default)]
 struct User<'a> {
     open: Open<'a>,
@@ -24,20 +24,18 @@ struct User<'a> {
 }
 
 impl<'a> User<'a> {
-    fn of(trace: &'a Trace, name: &str) -> Self {
+    fn of(trace: &'a Trace, name: &'a str) -> Self {
         let mut user = Self::default();
         // A response still counts if it comes after the timeout.
         let mut expired = BTreeMap::new();
-        for entry in trace.entries.iter().filter(|entry| node(entry) == name) {
+        for entry in trace.at_node(name) {
             match (entry.kind, &*entry.label) {
                 ("sent", _) => {
                     user.sent += 1;
-                    user.open
-                        .0
-                        .insert(field::<u32>(entry, "number").unwrap(), entry);
+                    user.open.0.insert(field(entry, "number"), entry);
                 }
                 ("delivered", response) => {
-                    let number = field::<u32>(entry, "number").unwrap();
+                    let number = field(entry, "number");
                     match user
                         .open
                         .0
@@ -126,7 +124,10 @@ fn add_decisions(trace: &Trace, name: &str, facts: &mut Facts) -> Vec<Time> {
         .of_kind("delivered")
         .filter(|entry| entry.peer.as_deref() == Some(name));
     for request in requests {
-        if effects(trace, request).any(|effect| &*effect.label == "TooManyRequests") {
+        if trace
+            .effects(request)
+            .any(|effect| &*effect.label == "TooManyRequests")
+        {
             burst.get_or_insert(admitted.len());
         } else {
             admitted.push(request.at);

@@ -1,38 +1,17 @@
 //! Follows clients' requests through a trace, for the systems that serve requests.
 
 use std::collections::BTreeMap;
-use std::fmt::Debug;
-use std::str::FromStr;
 
 use faultline_sim::{Span, Time};
 use faultline_systems::LogEntry;
 
 use super::Facts;
-use crate::trace::Trace;
 
 /// A request that has waited longer than this is unanswered, and not just in flight.
 const PATIENCE: Span = Span::from_secs(5);
 
-/// The node at which an entry happened; empty for a fault of the network.
-pub fn node(entry: &LogEntry) -> &str {
-    entry.node.as_deref().unwrap_or_default()
-}
-
-pub fn field<T: FromStr<Err: Debug>>(entry: &LogEntry, name: &str) -> Option<T> {
-    let (_, value) = entry.fields.iter().find(|(field, _)| **field == *name)?;
-    Some(value.parse().unwrap())
-}
-
-pub fn cause<'a>(trace: &'a Trace, entry: &LogEntry) -> Option<&'a LogEntry> {
-    trace.entries.get(entry.cause? as usize - 1)
-}
-
-/// What a node did at once in response to an entry.
-pub fn effects<'a>(trace: &'a Trace, entry: &'a LogEntry) -> impl Iterator<Item = &'a LogEntry> {
-    let later = trace.entries[entry.id as usize..].iter();
-    let at_once = later.take_while(|later| later.at == entry.at);
-    at_once.filter(|later| later.cause == Some(entry.id))
-}
+/// The precision of the systems' histograms.
+pub const PERCENTILE_TOLERANCE: f64 = 0.02;
 
 /// The nearest-rank percentile; zero if there are no samples.
 pub fn percentile(latencies: impl Iterator<Item = Span>, share: f64) -> Span {

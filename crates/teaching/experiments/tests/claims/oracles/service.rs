@@ -6,13 +6,10 @@ use faultline_sim::{Span, Time};
 use faultline_systems::LogEntry;
 
 use super::Facts;
-use super::requests::{Open, add_waiting, cause, effects, field, node, percentile};
-use crate::trace::Trace;
+use super::requests::{Open, PERCENTILE_TOLERANCE, add_waiting, percentile};
+use crate::trace::{Trace, field, node, optional_field};
 
-/// The precision of the system's histograms.
-const PERCENTILE_TOLERANCE: f64 = 0.02;
-
-/// What became of the client's requests.
+/// The client's requests, by their outcomes.
 #[derive(Default)]
 struct Client<'a> {
     open: Open<'a>,
@@ -33,21 +30,14 @@ struct Client<'a> {
 impl<'a> Client<'a> {
     fn of(trace: &'a Trace) -> Self {
         let mut client = Self::default();
-        for entry in trace.entries.iter().filter(|entry| node(entry) == "client") {
+        for entry in trace.at_node("client") {
             match (entry.kind, &*entry.label) {
                 ("sent", _) => {
                     client.sent += 1;
-                    client
-                        .open
-                        .0
-                        .insert(field::<u32>(entry, "request").unwrap(), entry);
+                    client.open.0.insert(field(entry, "request"), entry);
                 }
                 ("delivered", _) => {
-                    if let Some(sent) = client
-                        .open
-                        .0
-                        .remove(&field::<u32>(entry, "request").unwrap())
-                    {
+                    if let Some(sent) = client.open.0.remove(&field(entry, "request")) {
                         client.on_response(entry, entry.at.since(sent.at));
                         client.end(trace, sent, entry.at, &entry.label);
                     }
@@ -67,7 +57,7 @@ impl<'a> Client<'a> {
 
     fn on_response(&mut self, response: &LogEntry, latency: Span) {
         self.slowest = self.slowest.max(latency);
-        let active: usize = field(response, "active").unwrap();
+        let active: usize = field(response, "active");
         match &*response.label {
             "200" => self.ok += 1,
             "404" => self.misses += 1,
@@ -82,7 +72,7 @@ impl<'a> Client<'a> {
     }
 
     fn end(&mut self, trace: &Trace, sent: &LogEntry, at: Time, outcome: &'a str) {
-        let origin = cause(trace, sent).unwrap();
+        let origin = trace.cause(sent).unwrap();
         if origin.kind == "command" && origin.label == sent.label {
             self.last_manual = outcome;
         } else if outcome != "503" {
@@ -144,13 +134,13 @@ fn servers(trace: &Trace, is_balanced: bool) -> Vec<Server> {
                 server.recently_assigned += usize::from(is_request && is_recent(trace, entry.at));
             }
             ("delivered", "Put" | "Get")
-                if !effects(trace, entry).any(|reply| &*reply.label == "503") =>
+                if !trace.effects(entry).any(|reply| &*reply.label == "503") =>
             {
                 server.length += 1;
                 server.peak = server.peak.max(server.length);
                 server.all_time_peak = server.all_time_peak.max(server.length);
             }
-            ("sent", _) if field::<String>(entry, "key").is_some() => server.length -= 1,
+            ("sent", _) if optional_field::<String>(entry, "key").is_some() => server.length -= 1,
             ("crashed", _) => (server.is_down, server.length) = (true, 0),
             ("restarted", _) => {
                 (server.is_down, server.is_paused, server.launched) = (false, false, None);
@@ -158,9 +148,10 @@ fn servers(trace: &Trace, is_balanced: bool) -> Vec<Server> {
             }
             ("paused" | "resumed", _) => server.is_paused = entry.kind == "paused",
             ("slowed", text) => server.slowness = text.rsplit(' ').next().unwrap().parse().unwrap(),
-            (_, "Resize") => server.size = field(entry, "size").unwrap(),
+            (_, "Resize") => server.size = field(entry, "size"),
             ("command", "Launch") => {
-                server.launched = field(entry, "load factor").zip(field(entry, "workers"))
+                server.launched =
+                    optional_field(entry, "load factor").zip(optional_field(entry, "workers"))
             }
             _ => {}
         }
@@ -350,7 +341,7 @@ fn add_queues(trace: &Trace, servers: &[Server], is_balanced: bool, facts: &mut 
     let mut new_rates = trace
         .entries
         .iter()
-        .filter_map(|entry| field(entry, "per second"));
+        .filter_map(|entry| optional_field(entry, "per second"));
     let rate = new_rates.next_back().unwrap_or(trace.values.float("rate"));
     let margin = if rate > capacity { 1.0 } else { 1.2 };
     let is_growing = |server: &&Server| {
@@ -382,9 +373,9 @@ fn add_lanes(trace: &Trace, servers: &[Server], is_balanced: bool, facts: &mut F
     let mut held: BTreeMap<&str, Vec<(&str, u32)>> = BTreeMap::new();
     for entry in &trace.entries {
         let (name, peer) = (node(entry), entry.peer.as_deref().unwrap_or_default());
-        let is_request = field::<String>(entry, "work").is_some();
+        let is_request = optional_field::<String>(entry, "work").is_some();
         let (open, held) = (open.entry(name).or_default(), held.entry(name).or_default());
-        match (entry.kind, field::<u32>(entry, "request")) {
+        match (entry.kind, optional_field::<u32>(entry, "request")) {
             ("sent", Some(number)) if is_request => {
                 open.0.insert(number, entry);
                 if name == router && tenth(entry.at) + 10 > tenth(trace.end) {

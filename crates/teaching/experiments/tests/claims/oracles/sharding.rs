@@ -9,8 +9,8 @@ use faultline_systems::sharding::known::KnownHash;
 use faultline_systems::{LogEntry, Values};
 
 use super::Facts;
-use super::cluster::{Cluster, events, field, node, peer};
-use crate::trace::Trace;
+use super::cluster::{Cluster, events};
+use crate::trace::{Trace, field, node, peer};
 
 /// A set of nodes, with bit 0 for node A.
 type Nodes = u32;

@@ -74,23 +74,10 @@ pub fn faults_in(summary: &Summary, sessions: [&Session; 2], says: &str) -> Vec<
     let numbers = says.split(|letter: char| !letter.is_ascii_digit());
     let mut constants: Vec<String> = numbers.map(str::to_owned).collect();
     constants.extend(faultline_page::panes::titles(sessions[1]));
-    let mut checked = Checked::against(at_moment, sessions, constants);
-    for (side, (session, facts)) in [Side::Before, Side::After]
-        .into_iter()
-        .zip(sessions.into_iter().zip(&mut checked.facts))
-    {
-        for (pane, facts) in facts.iter_mut().enumerate() {
+    let checked = Checked::against(at_moment, sessions, constants);
+    for (side, session) in [Side::Before, Side::After].into_iter().zip(sessions) {
+        for pane in 0..session.pane_count() {
             let lab = session.lab(pane);
-            for report in lab.properties() {
-                facts.add(&format!("property.{}", report.name), report.state.name());
-            }
-            if let Some(headline) = Headline::of(&lab.view()) {
-                facts.add("headline.figure", headline.figure.as_str());
-                facts.add(
-                    "headline.subject",
-                    headline.brief()[headline.figure.len()..].trim(),
-                );
-            }
             let reported = summary.figures(side, pane).unwrap();
             for on_stage in Figures::of(lab, Time::ZERO).measured() {
                 let figure = reported.get(&on_stage.name);

@@ -5,7 +5,7 @@ use faultline_session::{Session, playground};
 use faultline_sim::Time;
 use faultline_systems::SystemInfo;
 
-use crate::topics;
+use crate::topics::questions;
 
 /// A change to the playground's opening run.
 #[derive(Debug, PartialEq)]
@@ -74,11 +74,6 @@ impl Question {
         let after = fitted(&self.change, &before);
         [before, after]
     }
-}
-
-/// The questions of a system's playground; none unless it is one of the key topics.
-pub fn questions(system: &str) -> &'static [Question] {
-    topics::of(system).questions()
 }
 
 /// The type of [`find_question`], which a page loads on demand.

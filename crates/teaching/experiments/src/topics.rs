@@ -23,12 +23,6 @@ use crate::{Figures, Question};
 
 /// The part of an experiment that is specific to one system.
 pub(crate) trait Topic {
-    /// The four or five "What happens if" questions that the playground offers as first
-    /// experiments.
-    fn questions(&self) -> &'static [Question] {
-        &[]
-    }
-
     /// A phrase for a parameter's value that can follow "with", such as "a fanout of 2" or "1,000
     /// nodes". If this returns `None`, the caller builds one from the parameter's label.
     fn phrase(&self, _param: &str, _value: Value) -> Option<String> {
@@ -159,5 +153,21 @@ pub(crate) fn of(system: &str) -> &'static dyn Topic {
         "rpc" => &tallies::RPC,
         "datacenter" => &tallies::DATACENTER,
         _ => &headline::AnySystem,
+    }
+}
+
+/// The four or five "What happens if" questions that a system's playground offers as first
+/// experiments; none unless it is one of the key topics.
+// A method of `Topic` would put the code of every topic into the page's first download.
+pub fn questions(system: &str) -> &'static [Question] {
+    match system {
+        "service" => balancing::QUESTIONS,
+        "rate-limit" => rate_limiting::QUESTIONS,
+        "sharding" => hashing::QUESTIONS,
+        "quorum" => quorums::QUESTIONS,
+        "gossip" => gossip::QUESTIONS,
+        "bully" => bully::QUESTIONS,
+        "breaker" => breaker::QUESTIONS,
+        _ => &[],
     }
 }

@@ -20,7 +20,7 @@ const ANOTHER_SERVER: Changes = Changes::commands(&[(10_000, "add")]);
 const NEAR_CAPACITY: Changes = Changes::params(&[("rate", "7")]);
 const RANDOM: Changes = Changes::params(&[("policy", "random")]);
 
-const QUESTIONS: &[Question] = &[
+pub(super) const QUESTIONS: &[Question] = &[
     Question {
         condition: "one server is four times slower",
         baseline: Changes::NONE,
@@ -51,10 +51,6 @@ const QUESTIONS: &[Question] = &[
 pub(super) struct Balancing;
 
 impl Topic for Balancing {
-    fn questions(&self) -> &'static [Question] {
-        QUESTIONS
-    }
-
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
         let shown = number_text(value);
         Some(match (param, value) {

@@ -22,7 +22,7 @@ const THRESHOLD_1: Changes = Changes::params(&[("threshold", "1")]);
 const LONG_RESET: Changes = Changes::params(&[("recovery", "20s")]);
 const SHORT_RESET: Changes = Changes::params(&[("recovery", "1s")]);
 
-const QUESTIONS: &[Question] = &[
+pub(super) const QUESTIONS: &[Question] = &[
     Question {
         condition: "there is no breaker",
         baseline: Changes::NONE,
@@ -53,10 +53,6 @@ const QUESTIONS: &[Question] = &[
 pub(super) struct Breaker;
 
 impl Topic for Breaker {
-    fn questions(&self) -> &'static [Question] {
-        QUESTIONS
-    }
-
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
         Some(match (param, value) {
             ("breaker", Value::Bool(true)) => "a breaker".to_owned(),

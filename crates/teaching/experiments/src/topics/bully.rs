@@ -22,7 +22,7 @@ const THREE_NODES: Changes = Changes {
 const NINE_NODES: Changes = Changes::params(&[("nodes", "9")]);
 const PARTITION: Changes = Changes::commands(&[(1_000, "partition 1,2|3,4,5")]);
 
-const QUESTIONS: &[Question] = &[
+pub(super) const QUESTIONS: &[Question] = &[
     Question {
         condition: "two leaders crash in a row",
         baseline: CRASH,
@@ -56,10 +56,6 @@ const SUCCESSION: &str =
 pub(super) struct Bully;
 
 impl Topic for Bully {
-    fn questions(&self) -> &'static [Question] {
-        QUESTIONS
-    }
-
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
         let number = number_text(value);
         Some(match param {

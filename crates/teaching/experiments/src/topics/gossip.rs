@@ -17,7 +17,7 @@ const HALF_LOST: Changes = Changes::commands(&[(0, "loss 50")]);
 const PUSH_PULL: Changes = Changes::params(&[("mode", "push-pull")]);
 const SHORT_RUMOURS: Changes = Changes::params(&[("hot_rounds", "2")]);
 
-const QUESTIONS: &[Question] = &[
+pub(super) const QUESTIONS: &[Question] = &[
     Question {
         condition: "there are 1,000 nodes",
         baseline: Changes::NONE,
@@ -51,10 +51,6 @@ const TAIL_NODES_MIN: f64 = 20.0;
 pub(super) struct Gossip;
 
 impl Topic for Gossip {
-    fn questions(&self) -> &'static [Question] {
-        QUESTIONS
-    }
-
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
         let number = number_text(value);
         Some(match (param, value) {

@@ -27,7 +27,7 @@ const ONE_POINT: Changes = Changes::params(&[("virtual_nodes", "1")]);
 const NODE_LEAVES: Changes = Changes::params(&[("change", "remove")]);
 const REPLICATED: Changes = Changes::params(&[("replicas", "3")]);
 
-const QUESTIONS: &[Question] = &[
+pub(super) const QUESTIONS: &[Question] = &[
     question("the cluster starts with 25 nodes", MANY_NODES),
     question("modulo hashing places the keys", MODULO),
     question("each node has only one point", ONE_POINT),
@@ -46,10 +46,6 @@ const fn question(condition: &'static str, change: Changes) -> Question {
 pub(super) struct Hashing;
 
 impl Topic for Hashing {
-    fn questions(&self) -> &'static [Question] {
-        QUESTIONS
-    }
-
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
         let text = match (param, value) {
             ("lookups_per_s", Value::Int(0)) => "no lookups",

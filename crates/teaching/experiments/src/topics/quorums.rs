@@ -17,7 +17,7 @@ const CRASHES: Changes =
 const LOSS: Changes = Changes::commands(&[(0, "loss 30")]);
 const WRITE_TO_ALL: Changes = Changes::params(&[("r", "1"), ("w", "4")]);
 
-const QUESTIONS: &[Question] = &[
+pub(super) const QUESTIONS: &[Question] = &[
     Question {
         condition: "R and W are both 1",
         baseline: Changes::NONE,
@@ -48,10 +48,6 @@ const QUESTIONS: &[Question] = &[
 pub(super) struct Quorums;
 
 impl Topic for Quorums {
-    fn questions(&self) -> &'static [Question] {
-        QUESTIONS
-    }
-
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
         let number = number_text(value);
         let feature = |name: &str| {

@@ -21,7 +21,7 @@ const FIXED_WINDOW: Changes = Changes::params(&[("algorithm", "fixed-window")]);
 const SHARED: Changes = Changes::params(&[("key", "address")]);
 const LEAKY: Changes = Changes::params(&[("algorithm", "leaky-bucket")]);
 
-const QUESTIONS: &[Question] = &[
+pub(super) const QUESTIONS: &[Question] = &[
     Question {
         condition: "the bucket holds 50 tokens, not 1",
         baseline: SMALL_BUCKET,
@@ -52,10 +52,6 @@ const QUESTIONS: &[Question] = &[
 pub(super) struct RateLimiting;
 
 impl Topic for RateLimiting {
-    fn questions(&self) -> &'static [Question] {
-        QUESTIONS
-    }
-
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
         Some(match (param, value) {
             ("algorithm", Value::Choice("custom")) => "your program".to_owned(),

@@ -7,10 +7,13 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use faultline_course::explore::{
+use faultline_curriculum::Course;
+use faultline_run::Run;
+use faultline_run::explore::{
     Counterexample, Exploration, ExploreRequest, Explored, Outcome, Promise, Trial,
 };
-use faultline_course::{Address, Course, Run, Session};
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_sim::{FaultKind, Span, Time};
 use faultline_systems::Lab;
 use faultline_systems::text::{grouped, listed};

@@ -4,20 +4,25 @@ mod search;
 
 use std::path::{Path, PathBuf};
 
-use faultline_course::author::migrate::is_old;
-use faultline_course::author::{Files, Selection};
-use faultline_course::format::text::decode;
-use faultline_course::suite::Suite;
-use faultline_course::{Address, Course, Diagnostic, Lesson, Run, RunError, playground};
+use faultline_compiler::Selection;
+use faultline_compiler::migrate::is_old;
+use faultline_curriculum::suite::Suite;
+use faultline_curriculum::{Course, Lesson};
 use faultline_edits::Edits;
 use faultline_lessons::read_folder;
+use faultline_parser::{Diagnostic, Files};
+use faultline_run::format::text::decode;
+use faultline_run::{Run, RunError};
+use faultline_session::playground;
+use faultline_sharing::Address;
 use faultline_systems::{SystemInfo, find, protocol};
+
+use faultline_input::nearest::did_you_mean;
 
 use crate::execute::{execute, warn_if_different};
 use crate::failure::{Failure, one_line, say};
 use crate::program::UNNAMED;
 use crate::source::{Source, names_file};
-use faultline_course::nearest::did_you_mean;
 pub use search::{
     is_course, misnamed_course_file, nearest_folder, resolve_lessons_folder, stray_edits,
 };

@@ -1,14 +1,17 @@
 //! Executing a run from its start to its end.
 
-use faultline_course::{Course, Run, RunError, Session};
+use faultline_curriculum::Course;
+use faultline_run::{Run, RunError};
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::design::DESIGN;
 use faultline_systems::text::readable;
 use faultline_systems::{ParamError, ParamKind, ParamSpec, find};
 
+use faultline_input::nearest::did_you_mean;
+
 use crate::failure::{Failure, one_line, say};
 use crate::program;
-use faultline_course::nearest::did_you_mean;
 
 /// The most events in one run, over all its panes. A run that needs more is a mistake or comes from
 /// a malicious link, and without a limit it could go on for days.

@@ -1,7 +1,7 @@
 //! Moving a run from the system `lab` to `maelstrom` when it needs that system's workloads or
 //! services.
 
-use faultline_course::{Panes, Run};
+use faultline_run::{Panes, Run};
 use faultline_systems::{Values, maelstrom};
 
 use crate::failure::{Failure, say};

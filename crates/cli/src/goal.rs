@@ -9,9 +9,10 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_course::Address;
-use faultline_course::author::{goals_of, incident_of};
-use faultline_course::goal::{Board, Goal, Headless, Kind, Line, Subject};
+use faultline_attempts::Headless;
+use faultline_compiler::{goals_of, incident_of};
+use faultline_goals::{Board, Goal, Kind, Line, Subject};
+use faultline_sharing::Address;
 use faultline_systems::Lab;
 use faultline_systems::text::readable;
 

@@ -24,8 +24,8 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_course::author::{goals_of, incident_of};
-use faultline_course::suite::Verdict;
+use faultline_compiler::{goals_of, incident_of};
+use faultline_curriculum::suite::Verdict;
 
 use self::class::{Input, Per, Submission};
 use self::gradebook::Gradebook;

@@ -3,10 +3,12 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_compiler::{edits_of, solution_in_words};
-use faultline_course::author::{Files, goals_of, sweeps_of};
-use faultline_course::sweep::Curves;
-use faultline_course::{Lesson, handout, html};
+use faultline_compiler::{edits_of, goals_of, solution_in_words, sweeps_of};
+use faultline_curriculum::Lesson;
+use faultline_exports::html;
+use faultline_parser::Files;
+use faultline_reader::handout;
+use faultline_sweeps::Curves;
 use faultline_view::display::Size;
 
 use crate::course::LessonsFolder;

@@ -3,8 +3,8 @@
 use std::fmt::Display;
 use std::path::PathBuf;
 
-use faultline_course::{Panes, Run};
 use faultline_hashes::key_file::{self, BYTES_MAX, KeyFile, KeyFileError, Table};
+use faultline_run::{Panes, Run};
 use faultline_sim::Span;
 use faultline_systems::sharding::{INFO, RENDEZVOUS_MAX, own_keys};
 use faultline_systems::text::grouped;

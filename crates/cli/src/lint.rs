@@ -4,8 +4,10 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_course::author::{Files, Selection};
-use faultline_course::{Lesson, ProgramError, Recorded, RecordingRequest, Runner};
+use faultline_compiler::Selection;
+use faultline_curriculum::Lesson;
+use faultline_parser::Files;
+use faultline_run::{ProgramError, Recorded, RecordingRequest, Runner};
 use faultline_systems::Lab;
 use faultline_systems::text::pluralise;
 
@@ -120,9 +122,9 @@ fn unchanged(selection: &Selection, built_in: &Files) -> Vec<String> {
 /// Runs the lessons' Python programs for the lesson compiler.
 pub struct Engine;
 
-impl faultline_course::Engine for Engine {
+impl faultline_run::Engine for Engine {
     fn record(&self, recording: &RecordingRequest) -> Result<Recorded, ProgramError> {
-        faultline_course::Engine::record(&program::engine(program::UNNAMED), recording)
+        faultline_run::Engine::record(&program::engine(program::UNNAMED), recording)
     }
 
     fn runner(&self) -> Option<&dyn Runner> {

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_course::Lesson;
+use faultline_curriculum::Lesson;
 use faultline_systems::text::listed;
 use faultline_systems::{
     COMMON_COMMANDS, CommandSpec, MetricSpec, ParamKind, ParamSpec, SystemInfo, Value, Values,
@@ -144,9 +144,7 @@ fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[SystemDefaults]) -> Lis
             name: system.name,
             title: system.title,
             summary: system.summary,
-            duration_ms: faultline_course::export::millis(
-                faultline_sim::Time::ZERO + system.duration,
-            ),
+            duration_ms: faultline_exports::millis(faultline_sim::Time::ZERO + system.duration),
             params: defaults.iter().map(param).collect(),
             commands: system.commands,
             metrics: system.metrics,

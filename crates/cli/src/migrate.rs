@@ -5,8 +5,8 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use faultline_course::author::migrate::{Migrated, is_current, migrate};
-use faultline_course::lint;
+use faultline_compiler::lint;
+use faultline_compiler::migrate::{Migrated, is_current, migrate};
 use faultline_lessons::{ORIGINAL_SUFFIX, read_folder};
 use faultline_systems::text::pluralise;
 

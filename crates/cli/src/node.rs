@@ -9,7 +9,7 @@ use std::sync::mpsc::{RecvTimeoutError, sync_channel};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
-use faultline_course::ProgramError;
+use faultline_run::ProgramError;
 use faultline_script::{Kind, Limits, Source, run_live, take_printed};
 use faultline_sim::Time;
 use faultline_systems::code::{Datum, Entries, Program};

@@ -6,11 +6,12 @@ use std::path::Path;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-use faultline_course::{
-    Course, MAX_CODE_BYTES, Panes, ProgramError, Recorded, RecordingRequest, Run, Session,
-    StackFrame,
+use faultline_curriculum::Course;
+use faultline_run::{
+    MAX_CODE_BYTES, Panes, ProgramError, Recorded, RecordingRequest, Run, StackFrame,
 };
 use faultline_script::{Diagnosis, ErrorCause, Exceeded, Limits, Python};
+use faultline_session::Session;
 use faultline_sim::Span;
 use faultline_systems::{Lab, protocol, registry};
 

@@ -5,8 +5,9 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use faultline_course::console::{Completion, Console};
-use faultline_course::{Course, Session};
+use faultline_curriculum::Course;
+use faultline_reader::console::{Completion, Console};
+use faultline_session::Session;
 use faultline_sim::Span;
 use faultline_systems::text::readable;
 use rustyline::completion::Completer;

@@ -4,8 +4,11 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_course::suite::{Suite, Verdict};
-use faultline_course::{Address, Course, Run, SavedRun, TimedCommand, fit_to_cluster};
+use faultline_curriculum::Course;
+use faultline_curriculum::suite::{Suite, Verdict};
+use faultline_run::{Run, SavedRun, TimedCommand};
+use faultline_session::fit_to_cluster;
+use faultline_sharing::Address;
 use faultline_sim::{Span, Time};
 use faultline_systems::find;
 
@@ -15,10 +18,9 @@ use crate::execute::{execute, note_ineffective_inputs, warn_if_different};
 use crate::failure::{Failure, say};
 use crate::keys::{self, KeysFile};
 use crate::output::{self, Format, Plain, Sampling};
-use crate::program;
 use crate::seeds::{self, Seeds};
 use crate::source::{Source, names_file};
-use crate::verdict;
+use crate::{program, verdict};
 
 /// Run a system or a lesson and print the result.
 ///

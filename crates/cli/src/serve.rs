@@ -9,8 +9,9 @@ use std::thread;
 use std::time::Duration;
 
 use faultline_assembler::{Assembly, Cache};
-use faultline_course::author::Selection;
-use faultline_course::{Course, Diagnostic};
+use faultline_compiler::Selection;
+use faultline_curriculum::Course;
+use faultline_parser::Diagnostic;
 use faultline_site::live::Live;
 use faultline_site::{Site, http};
 use faultline_systems::text::pluralise;

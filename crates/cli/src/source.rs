@@ -2,10 +2,9 @@
 
 use std::path::Path;
 
-use faultline_course::author::MAX_ARCHIVE_BYTES;
-use faultline_course::export::MAX_FILE_BYTES;
-use faultline_course::story::Story;
-use faultline_course::{Address, LinkError, SavedRun, link_in};
+use faultline_exports::MAX_FILE_BYTES;
+use faultline_run::{LinkError, SavedRun, link_in};
+use faultline_sharing::{Address, MAX_ARCHIVE_BYTES, Story};
 
 use crate::course::LessonsFolder;
 use crate::failure::Failure;

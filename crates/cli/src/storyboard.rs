@@ -3,12 +3,14 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_compiler::offered_slider;
-use faultline_compiler::{sentences_at_stops, solution_in_words};
-use faultline_course::author::{Files, goals_of};
-use faultline_course::goal::{Goal, Headless};
-use faultline_course::handout::closing_questions;
-use faultline_course::{Course, Session, Step, html};
+use faultline_attempts::Headless;
+use faultline_compiler::{goals_of, offered_slider, sentences_at_stops, solution_in_words};
+use faultline_curriculum::{Course, Step};
+use faultline_exports::html;
+use faultline_goals::Goal;
+use faultline_parser::Files;
+use faultline_reader::handout::closing_questions;
+use faultline_session::Session;
 use faultline_view::display::Size;
 use faultline_view::svg::escaped;
 

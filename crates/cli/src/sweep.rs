@@ -6,10 +6,10 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use clap::ValueEnum;
-use faultline_course::Run;
-use faultline_course::author::sweeps_of;
-use faultline_course::sweep::{Curves, Plan};
+use faultline_compiler::sweeps_of;
+use faultline_run::Run;
 use faultline_sim::Time;
+use faultline_sweeps::{Curves, Plan};
 use faultline_systems::SystemInfo;
 
 use crate::course::{LessonsFolder, lesson_named};

@@ -2,8 +2,10 @@
 
 use std::io::Write;
 
-use faultline_course::suite::{Options, Report, Suite, Testing, Verdict};
-use faultline_course::{Found, Readings, Session};
+use faultline_curriculum::suite::{Options, Report, Suite, Verdict};
+use faultline_curriculum::{Found, Readings};
+use faultline_session::Session;
+use faultline_suites::Testing;
 use faultline_systems::{Lab, PropertyState};
 
 use crate::failure::{Failure, one_line};

@@ -6,8 +6,9 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use faultline_compiler::answer_keys_of;
-use faultline_course::Lesson;
-use faultline_course::suite::{Harmless, Options, Report, Role, Specimen, Suite, Verdict};
+use faultline_curriculum::Lesson;
+use faultline_curriculum::specimen::{Role, Specimen};
+use faultline_curriculum::suite::{Harmless, Options, Report, Suite, Verdict};
 use faultline_script::{Mutant, mutants};
 use faultline_systems::text::pluralise;
 

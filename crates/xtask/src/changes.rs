@@ -14,7 +14,7 @@ use crate::process;
 
 const PAGE: &str = "faultline";
 const CLI: &str = "faultline-cli";
-const COURSE: &str = "faultline-course";
+const COURSE: &str = "faultline-compiler";
 const INTEGRATION: &str = "faultline-integration";
 const BROWSER: &str = "faultline-e2e";
 /// The packages from which the site for the browser tests is built.
@@ -38,10 +38,10 @@ const SEPARATE_BROWSER_TESTS: [&str; 4] = [
 ];
 /// The helpers that the tests of [`INTEGRATION`] include from other packages' tests.
 const SHARED_HELPERS: [&str; 5] = [
-    "crates/teaching/course/tests/it/fuzz",
-    "crates/teaching/course/tests/it/lessons/",
-    "crates/teaching/course/tests/it/table",
-    "crates/teaching/course/tests/it/tiny",
+    "crates/teaching/compiler/tests/it/fuzz",
+    "crates/teaching/compiler/tests/it/lessons/",
+    "crates/teaching/compiler/tests/it/table",
+    "crates/teaching/compiler/tests/it/tiny",
     "crates/teaching/page/tests/it/support",
 ];
 /// A filter that every test's name passes.

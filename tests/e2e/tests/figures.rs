@@ -19,10 +19,12 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::{Address, Run, compile};
+use faultline_compiler::compile;
 use faultline_e2e::size::{ENGINE_BYTES_MAX, engine_gzip_bytes};
 use faultline_e2e::{Page, Visit, visit};
 use faultline_lessons::read_folder;
+use faultline_run::Run;
+use faultline_sharing::Address;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 

@@ -5,8 +5,8 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use faultline_briefs::search::{Conclusion, DesignSearch, Impact, Limits, Tried};
-use faultline_course::Session;
-use faultline_course::explore::ExploreRequest;
+use faultline_run::explore::ExploreRequest;
+use faultline_session::Session;
 use rayon::prelude::*;
 use serde::Serialize;
 

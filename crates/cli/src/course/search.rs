@@ -4,9 +4,9 @@ use std::fmt::{self, Display};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline_course::author::Selection;
-use faultline_course::format::text::decode;
+use faultline_compiler::Selection;
 use faultline_edits::{Edits, FOLDER as EDITS_FOLDER};
+use faultline_run::format::text::decode;
 
 use super::{COURSE_FILE, FOLDER, select};
 use crate::failure::Failure;

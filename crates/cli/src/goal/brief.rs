@@ -6,10 +6,13 @@ use std::process::ExitCode;
 
 use faultline_briefs::terms::VARIABLES;
 use faultline_briefs::{Brief, Outcome, Report};
-use faultline_course::goal::{Goal, Line};
-use faultline_course::{Address, Course, Run, Session};
+use faultline_curriculum::Course;
 use faultline_design::Design;
 use faultline_goals::translate::Translator;
+use faultline_goals::{Goal, Line};
+use faultline_run::Run;
+use faultline_session::Session;
+use faultline_sharing::Address;
 use serde_json::{Map, Value, json};
 
 use super::{Args, Format, write_checklist};

@@ -3,9 +3,10 @@
 
 use std::io::{self, Write};
 
-use faultline_course::goal::Headless;
-use faultline_course::incident::{Incident, Shift, benchmarks};
-use faultline_course::{Course, Session};
+use faultline_attempts::Headless;
+use faultline_curriculum::Course;
+use faultline_incidents::{Incident, Shift, benchmarks};
+use faultline_session::Session;
 
 use crate::failure::Failure;
 use crate::lint::Engine;

@@ -4,10 +4,14 @@ use std::rc::Rc;
 use std::time::Duration;
 use std::{process, thread};
 
-use faultline_course::goal::{Board, Goal, Headless, Kind, Mark, Play, PlayError};
-use faultline_course::incident::Incident;
-use faultline_course::suite::Verdict;
-use faultline_course::{Address, Course, Run, Session};
+use faultline_attempts::{Headless, Play, PlayError};
+use faultline_curriculum::Course;
+use faultline_curriculum::suite::Verdict;
+use faultline_goals::{Board, Goal, Kind, Mark};
+use faultline_incidents::Incident;
+use faultline_run::Run;
+use faultline_session::Session;
+use faultline_sharing::Address;
 use serde::{Deserialize, Serialize};
 
 use crate::failure::{Failure, say};

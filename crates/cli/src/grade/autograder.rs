@@ -4,7 +4,8 @@ use std::io::{Cursor, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use faultline_course::author::{Files, goals_of};
+use faultline_compiler::goals_of;
+use faultline_parser::Files;
 use faultline_release::executable::check_glibc;
 use zip::result::ZipResult;
 use zip::write::SimpleFileOptions;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use faultline_course::link_in;
+use faultline_run::link_in;
 
 use super::hand_in::{HandIn, Reader};
 use super::mark::abbreviated_list;

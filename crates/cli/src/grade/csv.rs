@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use faultline_course::suite::Kind;
+use faultline_curriculum::suite::Kind;
 use faultline_input::csv::{self, Cell};
 
 use super::{Grade, Grades, found};

@@ -1,9 +1,9 @@
 //! The designs in a hand-in, as attempts at design briefs.
 
 use faultline_briefs::Brief;
-use faultline_course::Run;
-use faultline_course::goal::Goal;
 use faultline_design::Design;
+use faultline_goals::Goal;
+use faultline_run::Run;
 use faultline_storage::backup::Backup;
 use faultline_systems::design::DESIGN;
 

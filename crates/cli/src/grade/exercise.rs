@@ -2,9 +2,9 @@
 
 use std::iter;
 
-use faultline_course::Lesson;
-use faultline_course::goal::Goal;
-use faultline_course::suite::{Options, Row, Suite, Verdict};
+use faultline_curriculum::Lesson;
+use faultline_curriculum::suite::{Options, Row, Suite, Verdict};
+use faultline_goals::Goal;
 use faultline_suites::Explored;
 
 use super::class::Submission;

@@ -2,9 +2,11 @@
 
 use std::path::Path;
 
-use faultline_course::format::text::decode;
-use faultline_course::goal::{Goal, Kind};
-use faultline_course::{Address, Course, MAX_CODE_BYTES, Run, SavedRun, link_in};
+use faultline_curriculum::Course;
+use faultline_goals::{Goal, Kind};
+use faultline_run::format::text::decode;
+use faultline_run::{MAX_CODE_BYTES, Run, SavedRun, link_in};
+use faultline_sharing::Address;
 use faultline_storage::backup::Backup;
 use html_escape::decode_html_entities;
 

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_course::{Address, link_in};
+use faultline_run::link_in;
+use faultline_sharing::Address;
 
 /// The characters that may surround a link in prose, a table, Markdown, HTML or rich text.
 const DELIMITERS: &str = "<>()[]{}\"'`*,;|\\，。；、";

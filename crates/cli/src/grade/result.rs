@@ -1,6 +1,6 @@
 //! The results of grading, which every format presents.
 
-use faultline_course::suite::{self, Report, Row, Verdict};
+use faultline_curriculum::suite::{self, Report, Row, Verdict};
 use faultline_suites::Explored;
 use serde::Serialize;
 

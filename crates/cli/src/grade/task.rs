@@ -1,8 +1,8 @@
 //! The homework task: the arguments that `grade` and `autograder` share.
 
-use faultline_course::author::Selection;
-use faultline_course::goal::Goal;
-use faultline_course::{Course, Lesson};
+use faultline_compiler::Selection;
+use faultline_curriculum::{Course, Lesson};
+use faultline_goals::Goal;
 
 use crate::course::LessonsFolder;
 use crate::failure::{Failure, say};

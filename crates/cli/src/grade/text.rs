@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use faultline_course::suite::{Failure, Row, Verdict};
+use faultline_curriculum::suite::{Failure, Row, Verdict};
 use faultline_suites::{Explored, untested_note};
 use faultline_systems::text::pluralise;
 

@@ -224,7 +224,7 @@ impl<'a> Archive<'a> {
 mod tests {
     use std::io::{self, Write as _};
 
-    use faultline_course::Course;
+    use faultline_curriculum::Course;
     use zip::ZipWriter;
     use zip::write::SimpleFileOptions;
 

@@ -2,8 +2,9 @@
 
 use std::io::Write;
 
-use faultline_course::early_end::warning;
-use faultline_course::{Panes, Session};
+use faultline_run::Panes;
+use faultline_session::Session;
+use faultline_session::early_end::warning;
 use faultline_systems::design::owner;
 use faultline_systems::text::readable;
 use faultline_systems::{MetricValue, Values};

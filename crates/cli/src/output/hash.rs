@@ -2,7 +2,8 @@
 
 use std::io::Write;
 
-use faultline_course::{RecordingPane, RecordingRequest, Session};
+use faultline_run::{RecordingPane, RecordingRequest};
+use faultline_session::Session;
 use faultline_systems::sharding::quality::Probes;
 use faultline_systems::sharding::verdicts::{Finding, Trial};
 

@@ -2,10 +2,9 @@
 
 use std::io::{self, Write};
 
-use faultline_course::early_end::EarlyEnds;
-use faultline_course::export::millis;
-use faultline_course::sweep::Metric;
+use faultline_exports::millis;
 use faultline_sim::Time;
+use faultline_sweeps::{EarlyEnds, Metric};
 use faultline_systems::Values;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};

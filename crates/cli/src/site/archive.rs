@@ -5,8 +5,9 @@ use std::process::ExitCode;
 use std::{env, fs};
 
 use faultline_assembler::{Assembly, Cache};
-use faultline_course::author::{Files, Selection};
+use faultline_compiler::Selection;
 use faultline_lessons::disk::FileSystem;
+use faultline_parser::Files;
 use faultline_site::Site;
 
 use super::maker;

@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use faultline_assembler::{Assembly, Cache, FOLDERS, Maker};
-use faultline_compiler::broker_of;
-use faultline_course::author::{Selection, title_problem};
-use faultline_course::{Course, Diagnostic};
+use faultline_compiler::{Selection, broker_of, title_problem};
+use faultline_curriculum::Course;
 use faultline_lessons::disk::FileSystem;
+use faultline_parser::Diagnostic;
 use faultline_site::{BrokerAddress, Files, Site, SiteAddress};
 use faultline_tapes::SharedEngine;
 

@@ -5,9 +5,11 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use faultline_course::recording::{Recorded, RecordedPane};
-use faultline_course::{Course, Run, Session, TimedCommand};
+use faultline_curriculum::Course;
 use faultline_nodes::{Outcome, Recording, system};
+use faultline_run::recording::{Recorded, RecordedPane};
+use faultline_run::{Run, TimedCommand};
+use faultline_session::Session;
 use faultline_systems::stdio;
 
 use super::args::{Destination, Logging};

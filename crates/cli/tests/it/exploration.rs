@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
-use faultline_course::Address;
-use faultline_course::author::{Files, compile};
-use faultline_course::recording::{RecordingPane, RecordingRequest};
-use faultline_course::suite::Case;
+use faultline_compiler::compile;
 use faultline_lessons::read_folder;
+use faultline_parser::Files;
+use faultline_run::recording::{RecordingPane, RecordingRequest};
+use faultline_sharing::Address;
 use faultline_sim::{Purpose, Stream};
-use faultline_suites::retest;
+use faultline_suites::{Case, retest};
 use faultline_tapes::engine;
 use serde_json::Value;
 

@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-use faultline_course::{Address, Run, SavedRun, TimedCommand};
+use faultline_run::{Run, SavedRun, TimedCommand};
+use faultline_sharing::Address;
 use serde_json::json;
 
 use crate::scratch::{Scratch, call};

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use faultline_course::author::compile;
+use faultline_compiler::compile;
 use serde_json::Value;
 
 use crate::common::{json_of, stdout};

@@ -1,7 +1,8 @@
 //! Tests opening the links and files that users have saved, from a folder outside the checkout.
 
-use faultline_course::{Address, SavedRun};
 use faultline_lessons::read_folder;
+use faultline_run::SavedRun;
+use faultline_sharing::Address;
 
 use crate::scratch::{Scratch, call, pinned};
 

@@ -7,9 +7,9 @@ use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use faultline_course::goal::Goal;
-use faultline_course::search::{Corpus, Index};
-use faultline_course::{Block, Course, Inline, Lesson};
+use faultline_curriculum::{Block, Course, Inline, Lesson};
+use faultline_goals::Goal;
+use faultline_reader::search::{Corpus, Index};
 use serde_json::Value;
 use walkdir::WalkDir;
 

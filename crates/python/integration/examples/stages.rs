@@ -11,12 +11,12 @@ use std::path::Path;
 use std::{env, fs};
 
 use faultline_assembler::{Cache, Maker};
-use faultline_compiler::{Scene, lint_scenes};
-use faultline_course::author::screens::{self, Canvas, SCREENS};
-use faultline_course::author::{Files, goals_of};
-use faultline_course::{Course, Session};
-use faultline_curriculum::plain;
+use faultline_compiler::screens::{self, Canvas, SCREENS};
+use faultline_compiler::{Scene, goals_of, lint_scenes};
+use faultline_curriculum::{Course, plain};
 use faultline_lessons::disk::FileSystem;
+use faultline_parser::Files;
+use faultline_session::Session;
 use faultline_tapes::SharedEngine;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;

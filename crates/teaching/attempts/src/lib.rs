@@ -2,8 +2,6 @@
 //!
 //! [`Play`] is the one state machine that the page, lint and `grade` all drive, and [`Headless`]
 //! drives it without a page.
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 mod headless;
 mod play;

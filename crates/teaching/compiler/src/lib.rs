@@ -12,8 +12,6 @@
 //!
 //! Goals, practice problems, incidents, sliders and protocols need the feature `python`, and are
 //! left out without it.
-//!
-//! This crate is internal: `faultline-course` re-exports the public API.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

@@ -1,8 +1,6 @@
 //! A course as plain data: its lessons with their steps, prose, checks, puzzles and test suites.
 //!
 //! `faultline-compiler` makes it from lesson folders, and the page reads it as it is.
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

@@ -5,8 +5,6 @@
 //! An [`Export`] is written incrementally, so that a page does not freeze during a long run. It has
 //! its own copy of the run, so the user may change the original meanwhile. It covers the run up to
 //! the cursor, or else the period of an experiment's [`Results`].
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

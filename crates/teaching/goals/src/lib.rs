@@ -3,8 +3,6 @@
 //! An attempt is an ordinary run, so it can be shared as a link. Each kind of goal is a [`Game`],
 //! which judges that run and says what the learner can do next. `faultline-attempts` plays the
 //! games in a session, for the page and for the commands `lint` and `grade` alike.
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 mod board;
 mod chart;

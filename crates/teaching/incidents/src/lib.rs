@@ -5,8 +5,6 @@
 //! [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts, the timeline,
 //! the logs and the score for any moment. Since it only observes, nothing in `incident.toml` can
 //! script an outcome.
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

@@ -2,8 +2,6 @@
 //!
 //! This is the front end of `faultline-compiler`. It runs no lesson and parses no Python, so the
 //! page can use it to open a story's folder, and to read an instructor's edits.
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

@@ -3,8 +3,6 @@
 //! A session is one run in one or more panes. The panes have the same seed and one cursor; they
 //! differ in a few parameters or commands, so that two ways of doing something can be seen side
 //! by side.
-//!
-//! This crate is internal: `faultline-course` re-exports the public API.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

@@ -1,8 +1,6 @@
 //! Sharing: the page's addresses, and the stories that they can hold.
 //!
 //! With the feature `folders`, a story can also be written as a lesson's folder and read back.
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 mod address;
 #[cfg(feature = "folders")]

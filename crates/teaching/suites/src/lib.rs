@@ -3,8 +3,6 @@
 //! [`Testing`] makes one run at a time and keeps a report. The page's worker, `faultline grade` and
 //! lint all use it. Its limits count steps and runs rather than real time, so all three reach the
 //! same verdict.
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

@@ -3,8 +3,6 @@
 //! A [`Plan`] says what to vary, and [`Curves`] lists its runs, takes their results and presents
 //! them. The command line, the page's workers and lint perform the runs in their own ways, but all
 //! summarise them with the same code, and so arrive at the same figures. See `docs/cli.md`.
-//!
-//! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

@@ -3,12 +3,14 @@
 use std::path::Path;
 
 use faultline_article::{Article, Edition, Solutions};
-use faultline_course::author::Files;
-use faultline_course::author::screens::views;
-use faultline_course::figure::{Figure, Width, shapes};
-use faultline_course::{Address, Block, Course, Lesson, compile};
+use faultline_compiler::compile;
+use faultline_compiler::screens::views;
+use faultline_curriculum::{Block, Course, Lesson};
 use faultline_exports::html;
+use faultline_parser::Files;
+use faultline_reader::figure::{Figure, Width, shapes};
 use faultline_reader::handout;
+use faultline_sharing::Address;
 use faultline_view::Tone;
 use faultline_view::theme::Theme;
 
@@ -320,7 +322,7 @@ fn an_author_chooses_sections_figures_and_wording() {
             value.is_none()
         );
         let link = Address::parse(&figure.playground(value).unwrap()).unwrap();
-        let linked = faultline_course::Session::open(&course, link.run().unwrap().unwrap());
+        let linked = faultline_session::Session::open(&course, link.run().unwrap().unwrap());
         assert_eq!(linked.unwrap().fingerprint(), session.fingerprint());
     }
 }

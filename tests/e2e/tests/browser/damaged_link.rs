@@ -3,8 +3,9 @@
 use anyhow::{Context as _, Result, ensure};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use faultline_course::{Address, Session};
 use faultline_e2e::{Page, Visit, visit};
+use faultline_session::Session;
+use faultline_sharing::Address;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
 
 use super::support::course::COURSE;

@@ -1,8 +1,9 @@
 //! The search for faults that break a rule, and the puzzle of doing it oneself.
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::{Address, Panes, Run};
 use faultline_e2e::{Page, Visit, visit};
+use faultline_run::{Panes, Run};
+use faultline_sharing::Address;
 
 use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, open_panel};

@@ -1,8 +1,8 @@
 //! The hash playground: its worker, dropped keys, its link and its layouts.
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::link::{LINK_VERSION, decode};
 use faultline_e2e::{Page, Visit, eventually, visit};
+use faultline_run::link::{LINK_VERSION, decode};
 
 use super::code::{paste, until_editor_has};
 use super::share::drop_file;

@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::question::Question;
+use faultline_curriculum::question::Question;
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 

@@ -1,8 +1,9 @@
 //! A protocol written in Python: edited, searched for a violation, and kept apart from the exercise.
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::{EngineRequest, Session};
 use faultline_e2e::{Visit, visit};
+use faultline_run::EngineRequest;
+use faultline_session::Session;
 
 use super::code::{paste, until_editor_has};
 use super::support::course::COURSE;

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use anyhow::{Context as _, Result};
-use faultline_course::Address;
 use faultline_e2e::{Page, Visit, visit};
+use faultline_sharing::Address;
 use serde_json::Value;
 
 use super::support::cli::faultline;

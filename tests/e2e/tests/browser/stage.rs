@@ -1,7 +1,7 @@
 //! The live stage: playing into a lesson, faults by pointer, and the playground.
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::author::screens::{SCREENS, Screen};
+use faultline_compiler::screens::{SCREENS, Screen};
 use faultline_e2e::{Page, Visit, visit};
 
 use super::support::clock;

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::{Lesson, Step};
+use faultline_curriculum::{Lesson, Step};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::Value;
 

@@ -1,8 +1,9 @@
 //! Opening the debugger on a run of Raft, and stepping through it with the State tab open.
 
 use anyhow::Result;
-use faultline_course::{Address, Run};
 use faultline_e2e::Page;
+use faultline_run::Run;
+use faultline_sharing::Address;
 
 use super::print;
 

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use faultline_course::{Address, Run};
 use faultline_e2e::Page;
+use faultline_run::Run;
+use faultline_sharing::Address;
 use serde_json::json;
 use tokio::time::sleep;
 

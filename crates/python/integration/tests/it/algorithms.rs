@@ -1,8 +1,10 @@
 //! The exercises on quorums, hashing, balancing and rate limiting, beyond what the lint runs.
 
-use faultline_course::recording::{RecordingPane, RecordingRequest};
-use faultline_course::suite::{Options, Role, Testing, Verdict};
+use faultline_curriculum::specimen::Role;
+use faultline_curriculum::suite::{Options, Verdict};
+use faultline_run::recording::{RecordingPane, RecordingRequest};
 use faultline_sim::Time;
+use faultline_suites::Testing;
 use faultline_systems::Lab;
 use faultline_systems::testing::{is_violated, number, seek};
 

@@ -3,8 +3,10 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_course::{Course, Engine as _, ProgramError, Recorded, Run, Session, TimedCommand};
+use faultline_curriculum::Course;
+use faultline_run::{Engine as _, ProgramError, Recorded, Run, TimedCommand};
 use faultline_script::{Limits, Python};
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::commands::Names;
 use faultline_systems::registry;
@@ -109,11 +111,7 @@ fn a_driven_run_can_be_rewound_forked_and_shared() {
     assert!(session.seek(Time::from_secs(1), u64::MAX).reached);
     session.fork(0).unwrap();
     session
-        .insert_in(
-            faultline_course::Panes::Only(1),
-            Time::from_secs(1),
-            "crash 2",
-        )
+        .insert_in(faultline_run::Panes::Only(1), Time::from_secs(1), "crash 2")
         .unwrap();
     record_and_play(&mut session);
     assert_eq!(session.pane_count(), 2);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-use faultline_course::{Engine as _, Recorded, RecordingRequest};
+use faultline_run::{Engine as _, Recorded, RecordingRequest};
 
 pub fn record(request: &RecordingRequest) -> Recorded {
     try_record(request).unwrap()

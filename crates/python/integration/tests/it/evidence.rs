@@ -5,12 +5,12 @@ mod causes;
 mod retest;
 mod sweep;
 
-use faultline_course::recording::RecordingRequest;
-use faultline_course::suite::{Failure, Kind, Options, Suite, Testing};
-use faultline_course::{Address, Session};
-use faultline_curriculum::suite::Evidence;
+use faultline_curriculum::suite::{Evidence, Failure, Kind, Options, Suite};
+use faultline_run::recording::RecordingRequest;
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_sim::Time;
-use faultline_suites::StageView;
+use faultline_suites::{StageView, Testing};
 use faultline_systems::MessageReport;
 use faultline_tapes::engine;
 

@@ -1,7 +1,8 @@
 //! The additions of lesson format 5: one picture that shows what the text says, and an optional
 //! part.
 
-use faultline_course::author::{Files, compile, lint};
+use faultline_compiler::{compile, lint};
+use faultline_parser::Files;
 use faultline_view::arrangement::Shown;
 
 use crate::lessons::engine;
@@ -17,7 +18,7 @@ fn files(edits: &[Edit]) -> Files {
     let files = [
         (
             "course.toml",
-            include_str!("../../../../teaching/course/tests/it/tiny/course.toml"),
+            include_str!("../../../../teaching/compiler/tests/it/tiny/course.toml"),
         ),
         (
             "glossary.toml",

@@ -6,9 +6,12 @@ mod random;
 mod runs;
 mod streaming;
 
-use faultline_course::author::{Files, compile, goals_of};
-use faultline_course::goal::{Board, Goal, Headless, PlayError};
-use faultline_course::{Course, Run};
+use faultline_attempts::{Headless, PlayError};
+use faultline_compiler::{compile, goals_of};
+use faultline_curriculum::Course;
+use faultline_goals::{Board, Goal};
+use faultline_parser::Files;
+use faultline_run::Run;
 use faultline_script::Python;
 
 use crate::table::rows;

@@ -2,11 +2,15 @@
 
 use std::rc::Rc;
 
-use faultline_course::author::{Files, compile, goals_of, incident_of, incidents_about};
-use faultline_course::goal::{Goal, Headless, Input, Play};
-use faultline_course::incident::{EntryKind, Health, Incident, Level, benchmarks};
-use faultline_course::{Course, Engine, Session, lint};
+use faultline_attempts::{Headless, Input, Play};
+use faultline_compiler::{compile, goals_of, incident_of, incidents_about, lint};
+use faultline_curriculum::Course;
+use faultline_goals::Goal;
+use faultline_incidents::{EntryKind, Health, Incident, Level, benchmarks};
+use faultline_parser::Files;
+use faultline_run::Engine;
 use faultline_script::Python;
+use faultline_session::Session;
 use faultline_sim::{Span, Time};
 use faultline_testing::seeds;
 

@@ -1,8 +1,9 @@
 //! The parts of an incident's console must not contradict each other.
 
-use faultline_course::author::{goals_of, incident_of};
-use faultline_course::goal::{Headless, Mark};
-use faultline_course::incident::{Incident, Shift};
+use faultline_attempts::Headless;
+use faultline_compiler::{goals_of, incident_of};
+use faultline_goals::Mark;
+use faultline_incidents::{Incident, Shift};
 use faultline_sim::Time;
 use faultline_view::chart::number;
 

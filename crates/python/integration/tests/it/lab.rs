@@ -1,7 +1,9 @@
 //! Nodes that run a learner's program: the lessons' solutions under faults, and wrong programs.
 
-use faultline_course::{Course, Engine as _, Run, Session};
+use faultline_curriculum::Course;
+use faultline_run::{Engine as _, Run};
 use faultline_script::{Limits, Python};
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::registry;
 

@@ -3,12 +3,13 @@
 use std::path::Path;
 
 use faultline_assembler::{Cache, Maker};
-use faultline_course::author::{Files, Selection, goals_of, lint, screens};
-use faultline_course::{
-    Course, Engine, ProgramError, Recorded, RecordingRequest, Runner, Script, Session,
-};
+use faultline_compiler::{Selection, goals_of, lint, screens};
+use faultline_curriculum::Course;
 use faultline_lessons::disk::FileSystem;
+use faultline_parser::Files;
+use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest, Runner};
 use faultline_script::Python;
+use faultline_session::{Script, Session};
 use faultline_tapes::SharedEngine;
 pub use faultline_tapes::engine;
 
@@ -141,7 +142,7 @@ fn a_lesson_runs_the_same_without_its_lesson() {
     for lesson in &course.lessons {
         let mut with_lesson = Session::open(&course, lesson.opening.clone()).expect("it opens");
         let link = with_lesson.run().to_link().expect("it fits");
-        let run = faultline_course::Run::from_link(&link).expect("our own link");
+        let run = faultline_run::Run::from_link(&link).expect("our own link");
         let mut standalone = Session::open(&Course::default(), run).expect("it opens alone");
         settle(&mut with_lesson);
         settle(&mut standalone);

@@ -1,14 +1,15 @@
 //! Fuzzes link decoding. Each of thousands of inputs must give a run or a clear error, without a
 //! panic and within the memory limit.
 
-use crate::fuzz::{Random, any_run};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use faultline_course::story::Story;
-use faultline_course::{Address, MAX_RUN_BYTES, Run, TimedCommand};
+use faultline_run::{MAX_RUN_BYTES, Run, TimedCommand};
 use faultline_script::memory;
+use faultline_sharing::{Address, Story};
 use faultline_testing::seeds;
 use miniz_oxide::deflate::compress_to_vec_zlib;
+
+use crate::fuzz::{Random, any_run};
 
 /// The memory that one decoding may take: the unpacked text, its growth, and the resulting run.
 const MAX_DECODE_BYTES: usize = 16 * MAX_RUN_BYTES;

@@ -38,18 +38,18 @@ mod claims {
     pub mod trace;
 }
 #[allow(dead_code)]
-#[path = "../../../../teaching/course/tests/it/fuzz/mod.rs"]
+#[path = "../../../../teaching/compiler/tests/it/fuzz/mod.rs"]
 mod fuzz;
 #[path = "../../../../teaching/experiments/tests/settings/mod.rs"]
 mod settings;
-#[path = "../../../../teaching/course/tests/it/lessons/shipped.rs"]
+#[path = "../../../../teaching/compiler/tests/it/lessons/shipped.rs"]
 mod shipped;
 #[allow(dead_code, unused_imports)]
 #[path = "../../../../teaching/page/tests/it/support/mod.rs"]
 mod support;
-#[path = "../../../../teaching/course/tests/it/table.rs"]
+#[path = "../../../../teaching/compiler/tests/it/table.rs"]
 mod table;
-#[path = "../../../../teaching/course/tests/it/tiny/mod.rs"]
+#[path = "../../../../teaching/compiler/tests/it/tiny/mod.rs"]
 mod tiny;
 
 use claims::{oracles, trace};

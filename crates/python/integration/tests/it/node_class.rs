@@ -1,7 +1,9 @@
 //! Lab nodes written as subclasses of `faultline.Node`.
 
-use faultline_course::{Course, Engine as _, Panes, Run, Session, TimedCommand};
+use faultline_curriculum::Course;
+use faultline_run::{Engine as _, Panes, Run, TimedCommand};
 use faultline_script::{Limits, Python};
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::registry;
 

@@ -5,7 +5,7 @@
 use std::path::Path;
 use std::{env, fs};
 
-use faultline_course::recording::{RecordingPane, RecordingRequest};
+use faultline_run::recording::{RecordingPane, RecordingRequest};
 use faultline_script::{Live, exclusively};
 use faultline_systems::hosted;
 use faultline_systems::protocol::{FILE, Protocol, Scenario};

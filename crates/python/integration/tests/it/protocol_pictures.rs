@@ -1,6 +1,8 @@
 //! A protocol's drawings with `show()`, `@stage` and `@message_style`.
 
-use faultline_course::{Course, Engine as _, Run, Session};
+use faultline_curriculum::Course;
+use faultline_run::{Engine as _, Run};
+use faultline_session::Session;
 use faultline_systems::hosted;
 use faultline_view::display::{DisplayList, Geometry, Size, TargetKind};
 use faultline_view::mechanism::{self, Focus};

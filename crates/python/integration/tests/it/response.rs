@@ -1,8 +1,10 @@
 //! A helper that plays an incident's `respond` goal with any seed.
 
-use faultline_course::author::goals_of;
-use faultline_course::goal::{Board, Goal, Headless};
-use faultline_course::{Course, Panes, TimedCommand};
+use faultline_attempts::Headless;
+use faultline_compiler::goals_of;
+use faultline_curriculum::Course;
+use faultline_goals::{Board, Goal};
+use faultline_run::{Panes, TimedCommand};
 use faultline_testing::seeds;
 
 use crate::lessons::{course, engine, lessons};

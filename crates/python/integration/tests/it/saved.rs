@@ -1,7 +1,9 @@
 //! A saved fingerprint is the one that a replay gives, wherever the cursor was.
 
-use faultline_course::story::{Story, StoryStep};
-use faultline_course::{Course, Engine as _, Lesson, Run, SavedRun, Session};
+use faultline_curriculum::{Course, Lesson};
+use faultline_run::{Engine as _, Run, SavedRun};
+use faultline_session::Session;
+use faultline_sharing::{Story, StoryStep};
 use faultline_sim::{Span, Time};
 use faultline_systems::{Values, registry};
 use faultline_testing::seeds;
@@ -139,7 +141,7 @@ fn spelling_out_defaults_does_not_defeat_presets() {
                 for set in sets {
                     let expected = Values::parse(system.params, &set).unwrap();
                     let mut run = Run::of_system(system.name, 1);
-                    run.panes.push(faultline_course::Pane {
+                    run.panes.push(faultline_run::Pane {
                         id: "a".into(),
                         set,
                         ..Default::default()

@@ -3,10 +3,13 @@
 
 use std::fs;
 
-use faultline_course::suite::{Options, Report, Role, Suite, Testing, Verdict};
-use faultline_course::{Course, Engine as _};
+use faultline_curriculum::Course;
+use faultline_curriculum::specimen::Role;
+use faultline_curriculum::suite::{Options, Report, Suite, Verdict};
+use faultline_run::Engine as _;
 use faultline_run::slip::Confidence;
 use faultline_script::{HashRunner, Source};
+use faultline_suites::Testing;
 use faultline_systems::sharding;
 use faultline_tapes::engine;
 

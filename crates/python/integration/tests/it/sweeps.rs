@@ -1,7 +1,8 @@
 //! Sweeps of protocols in Python.
 
-use faultline_course::sweep::{Curves, Form, Plan};
-use faultline_course::{Run, playground};
+use faultline_run::Run;
+use faultline_session::playground;
+use faultline_sweeps::{Curves, Form, Plan};
 
 use crate::support::Tab;
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_course::Address;
 use faultline_page::{Effect, Notice, link};
+use faultline_sharing::Address;
 
 use crate::support::{COURSE, SHARDING, Tab, opening, pinned};
 

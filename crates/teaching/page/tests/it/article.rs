@@ -1,9 +1,9 @@
 //! One goal, played in a frame of its lesson's article.
 
-use faultline_course::Address;
 use faultline_page::Effect;
 use faultline_page::goal::GoalMessage;
 use faultline_page::keys::Press;
+use faultline_sharing::Address;
 use faultline_storage::results::GoalResult;
 
 use crate::support::{Tab, assert_says};

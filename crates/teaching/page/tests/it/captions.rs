@@ -1,7 +1,7 @@
 //! Captions while a step plays, the system beside its chart, and the scales of compared charts.
 
-use faultline_course::author::screens::{self, SCREENS};
-use faultline_course::{Lesson, plain};
+use faultline_compiler::screens::{self, SCREENS};
+use faultline_curriculum::{Lesson, plain};
 use faultline_edits::{Editor, Edits, Field, Place};
 use faultline_page::Message;
 use faultline_page::keys::Press;

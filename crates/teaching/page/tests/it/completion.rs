@@ -2,11 +2,12 @@
 
 use std::sync::LazyLock;
 
-use faultline_course::Lesson;
-use faultline_course::author::{Files, Selection};
-use faultline_course::outline::Outline;
+use faultline_compiler::Selection;
+use faultline_curriculum::Lesson;
+use faultline_curriculum::outline::Outline;
 use faultline_page::completion::Completion;
 use faultline_page::journey::Journey;
+use faultline_parser::Files;
 use faultline_storage::bookmarks;
 use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_storage::results::Results;

@@ -2,7 +2,6 @@
 
 use std::cell::Cell;
 
-use faultline_course::Panes;
 use faultline_experiments::{Side, questions};
 use faultline_page::Message;
 use faultline_page::intent::Intent;
@@ -10,6 +9,7 @@ use faultline_page::keys::Press;
 use faultline_page::narration::Text;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::settings::later_commands;
+use faultline_run::Panes;
 use faultline_sim::Time;
 use faultline_systems::Value;
 use faultline_view::comparison::Headline;
@@ -197,7 +197,7 @@ fn each_key_playground_answers_four_or_five_questions_at_one_press() {
 #[test]
 fn every_other_playground_compares_its_figures_too() {
     for system in faultline_systems::registry() {
-        let opening = faultline_course::playground::opening(system);
+        let opening = faultline_session::playground::opening(system);
         if KEY_SYSTEMS.contains(&system.name) || system.takes_design() || !opening.code.is_empty() {
             continue;
         }

@@ -1,9 +1,9 @@
 //! The reader's own changes to a run, and the way back from them.
 
-use faultline_course::Panes;
 use faultline_page::Control;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
+use faultline_run::Panes;
 use faultline_systems::PlacedCommand;
 use faultline_view::NodeStatus;
 

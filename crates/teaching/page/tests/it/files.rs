@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_course::Panes;
-use faultline_course::export::{ExportError, Format};
 use faultline_experiments::{Side, questions};
+use faultline_exports::{ExportError, Format};
 use faultline_page::clock;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
@@ -12,6 +11,7 @@ use faultline_page::metrics::chart_data;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::share::animation::SIZE;
 use faultline_page::share::image::Subject;
+use faultline_run::Panes;
 use faultline_session::samples::Samples;
 use faultline_sim::Span;
 use faultline_systems::MetricValue;
@@ -22,7 +22,7 @@ use serde_json::Value;
 use crate::experiments::KEY_SYSTEMS;
 use crate::support::{SHARDING, TWO_STORES, Tab};
 
-#[path = "../../../course/tests/it/export/csv.rs"]
+#[path = "../../../compiler/tests/it/export/csv.rs"]
 mod csv;
 
 const METRICS: Format = Format::Csv { every: None };

@@ -1,7 +1,7 @@
 //! A step keeps a legible chart on every screen, wherever its slider is.
 
-use faultline_course::Session;
-use faultline_course::author::screens::{self, SLIDER_SCREENS, Screen};
+use faultline_compiler::screens::{self, SLIDER_SCREENS, Screen};
+use faultline_session::Session;
 use faultline_view::arrangement::Shown;
 use faultline_view::legibility;
 

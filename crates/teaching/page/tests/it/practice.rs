@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-use faultline_course::author::practice_of;
+use faultline_compiler::practice_of;
 use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;

@@ -1,10 +1,12 @@
 //! The *Settings* tab, and the titles that follow it.
 
-use faultline_course::{Course, Panes, Session, playground};
+use faultline_curriculum::Course;
 use faultline_page::intent::Intent;
 use faultline_page::panes;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::settings::{Group, failed_commands, removable_nodes};
+use faultline_run::Panes;
+use faultline_session::{Session, playground};
 use faultline_sim::Time;
 use faultline_systems::Value;
 

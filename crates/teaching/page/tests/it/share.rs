@@ -1,11 +1,11 @@
 //! The images, animations and embeds that a lecturer takes into slides.
 
-use faultline_course::Address;
 use faultline_page::share::animation::{Animation, Frame, SIZE};
 use faultline_page::share::encoder::Encoder;
 use faultline_page::share::image::Subject;
 use faultline_page::state::ViewChoice;
 use faultline_page::{Message, clock};
+use faultline_sharing::Address;
 use faultline_view::arrangement::Shown;
 use faultline_view::theme::Theme;
 

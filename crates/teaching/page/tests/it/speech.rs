@@ -1,9 +1,9 @@
 //! A screen reader's commentary on a run.
 
-use faultline_course::playground;
 use faultline_page::Effect;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
+use faultline_session::playground;
 
 use crate::support::{COURSE, QUESTION, ROUTING, SHARDING, Tab, assert_says};
 

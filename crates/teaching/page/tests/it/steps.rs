@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use faultline_course::story::{Story, StoryStep};
-use faultline_course::{Address, Run};
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
 use faultline_page::narration::MainButton;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::state::Modal;
 use faultline_page::{Control, Effect, Message, Notice};
+use faultline_run::Run;
+use faultline_sharing::{Address, Story, StoryStep};
 use faultline_view::display::{DisplayList, Size, TargetKind};
 use faultline_view::mechanism;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_course::plain;
+use faultline_curriculum::plain;
 use faultline_goals::Mark;
 use faultline_page::Message;
 use faultline_page::brief::BriefMessage;

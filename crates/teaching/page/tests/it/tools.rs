@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_course::author::screens::{self, SCREENS};
+use faultline_compiler::screens::{self, SCREENS};
 use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::panel::{Panel, leaves_room_for_both};

@@ -21,7 +21,8 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-use faultline_course::{Course, compile};
+use faultline_compiler::compile;
+use faultline_curriculum::Course;
 use faultline_storage::{Full, Store};
 use proptest::test_runner::{Config, RngSeed};
 

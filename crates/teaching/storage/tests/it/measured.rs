@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_course::designs::{Design, Designs};
-use faultline_course::puzzle::Puzzles;
+use faultline_attempts::Puzzles;
+use faultline_run::designs::{Design, Designs};
 use faultline_storage::Store as _;
 use faultline_storage::backup::Backup;
 use faultline_storage::measured::Measured;

@@ -1,7 +1,7 @@
 //! Reading the data that earlier releases stored in the browser. See the READMEs in `tests/compat`.
 
-use faultline_course::SavedRun;
-use faultline_course::incident::EntryKind;
+use faultline_incidents::EntryKind;
+use faultline_run::SavedRun;
 use faultline_storage::backup::Backup;
 use faultline_storage::briefs::BriefWork;
 use faultline_storage::practice::Record;

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use faultline_course::Address;
-use faultline_course::incident::Report;
-use faultline_course::outline::{LessonOutline, Outline};
-use faultline_course::puzzle::Puzzles;
-use faultline_course::question::Question;
+use faultline_attempts::Puzzles;
+use faultline_curriculum::outline::{LessonOutline, Outline};
+use faultline_curriculum::question::Question;
+use faultline_incidents::Report;
+use faultline_sharing::Address;
 use faultline_storage::backup::Backup;
 use faultline_storage::progress::Progress;
 use faultline_storage::recovery::recover;

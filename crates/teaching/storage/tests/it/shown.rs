@@ -1,6 +1,8 @@
 //! A solution that was shown earns no credit later, by whatever route its attempt comes back.
 
-use faultline_course::{Address, Run, Session, TimedCommand};
+use faultline_run::{Run, TimedCommand};
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_storage::results::reset;
 use faultline_storage::shown::Shown;
 

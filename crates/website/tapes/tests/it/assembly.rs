@@ -7,10 +7,12 @@ use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use faultline_assembler::{Assembly, Cache, Files, INVENTORY, Maker, walk};
-use faultline_course::author::{self, Selection};
-use faultline_course::{Course, Engine, ProgramError, Recorded, RecordingRequest, Session};
+use faultline_compiler::Selection;
+use faultline_curriculum::Course;
 use faultline_lessons::disk::FileSystem;
 use faultline_lessons::read_folder;
+use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
+use faultline_session::Session;
 use faultline_tapes::engine;
 
 const LESSON: &str = "31-echo";
@@ -18,7 +20,7 @@ const NEIGHBOUR: &str = "01-nodes";
 const ARTICLE: &str = "read/31-echo/index.html";
 const TAPES: &str = "code/tapes/index.json";
 
-fn built_in() -> author::Files {
+fn built_in() -> faultline_parser::Files {
     read_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../lessons")).unwrap()
 }
 
@@ -33,7 +35,7 @@ fn edited(file: &str, old: &str, new: &str) -> Assembly {
     let mut files = built_in();
     assert!(files[file].contains(old), "{file} has no {old:?}");
     files.insert(file.to_owned(), files[file].replacen(old, new, 1));
-    let mut selection = Selection::new(author::Files::new(), files);
+    let mut selection = Selection::new(faultline_parser::Files::new(), files);
     selection
         .keep_only(&[LESSON, NEIGHBOUR].map(String::from))
         .unwrap();
@@ -164,8 +166,8 @@ fn entries(cache: &Path) -> usize {
 
 #[test]
 fn a_prepared_cache_serves_another_title_and_wording_with_or_without_solutions() {
-    let assembled = |cache: &Cache, files: author::Files, title: Option<String>| {
-        let mut selection = Selection::new(author::Files::new(), files);
+    let assembled = |cache: &Cache, files: faultline_parser::Files, title: Option<String>| {
+        let mut selection = Selection::new(faultline_parser::Files::new(), files);
         selection.keep_only(&[LESSON.to_owned()]).unwrap();
         let course = selection.compile().unwrap();
         let withheld = Assembly::without_solutions(
@@ -203,7 +205,7 @@ fn a_starter_that_passes_an_authors_own_exercise_is_withheld() {
     const PASSING_LINE: &[u8] = b"workers = [Worker(db) for _ in range(5)]";
     let slugs = ["21-five-workers", "22-bottleneck"].map(String::from);
     let cache = Cache::new(&FileSystem, Some(scratch("passing-starter")));
-    let published = |files: author::Files| {
+    let published = |files: faultline_parser::Files| {
         let mut selection = Selection::new(files, built_in());
         selection.keep_only(&slugs).unwrap();
         let course = selection.compile().unwrap();
@@ -245,7 +247,7 @@ fn the_cache_forgets_the_oldest_versions_of_the_code() {
 /// them, so the two could differ. Each test seed selects the lesson with that number.
 #[test]
 fn a_reader_who_takes_every_step_asks_for_no_other_runs_than_the_walk() {
-    let course = faultline_course::compile(&built_in()).unwrap();
+    let course = faultline_compiler::compile(&built_in()).unwrap();
     let numbers: Vec<_> = faultline_testing::seeds(1, 99).chain([31, 45]).collect();
     for lesson in course
         .lessons

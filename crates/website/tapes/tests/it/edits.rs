@@ -4,10 +4,11 @@ use std::path::Path;
 
 use faultline_article::{Article, Solutions};
 use faultline_assembler::{Assembly, Cache};
-use faultline_course::author::{Files, Selection};
-use faultline_course::{Lesson, plain};
+use faultline_compiler::Selection;
+use faultline_curriculum::{Lesson, plain};
 use faultline_lessons::disk::FileSystem;
 use faultline_lessons::read_folder;
+use faultline_parser::Files;
 use faultline_tapes::engine;
 
 fn built_in() -> Files {

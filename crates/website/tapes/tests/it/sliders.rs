@@ -3,10 +3,11 @@
 use std::path::Path;
 
 use faultline_article::{Article, Edition, Solutions};
-use faultline_course::author::screens::views;
-use faultline_course::figure::{Figure, Width};
-use faultline_course::{Engine as _, compile};
+use faultline_compiler::compile;
+use faultline_compiler::screens::views;
 use faultline_lessons::read_folder;
+use faultline_reader::figure::{Figure, Width};
+use faultline_run::Engine as _;
 use faultline_sim::Time;
 use faultline_tapes::engine;
 
@@ -36,7 +37,7 @@ fn final_pictures(
     }
     let views = views(&session);
     Ok(Width::ALL
-        .map(|width| faultline_course::figure::shapes(&figure.paint(&views, width, false).0)))
+        .map(|width| faultline_reader::figure::shapes(&figure.paint(&views, width, false).0)))
 }
 
 /// Each test seed selects the lesson with that number.

@@ -2,8 +2,8 @@
 //! stage is as large as the one on which the page's native test paints the step's chart.
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::author::as_shown;
-use faultline_course::author::screens::{SLIDER_SCREENS, Screen};
+use faultline_compiler::as_shown;
+use faultline_compiler::screens::{SLIDER_SCREENS, Screen};
 use faultline_e2e::Page;
 use faultline_lessons::read_folder;
 use serde_json::json;

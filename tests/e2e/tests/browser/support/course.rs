@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
 
-use faultline_course::{Course, Lesson, compile};
+use faultline_compiler::compile;
+use faultline_curriculum::{Course, Lesson};
 use faultline_lessons::read_folder;
 
 /// The course, read from the lesson folders rather than from the page under test.

@@ -1,6 +1,6 @@
 //! The evidence of every exercise's known wrong programs. `--nocapture` shows it as a table.
 
-use faultline_course::suite::Role;
+use faultline_curriculum::specimen::Role;
 use faultline_curriculum::suite::Evidence;
 use faultline_suites::StageView;
 

@@ -1,6 +1,6 @@
 //! The lint's messages about goals.
 
-use faultline_course::lint;
+use faultline_compiler::lint;
 
 use super::{Fixture, edited, files, rows};
 use crate::lessons::engine;

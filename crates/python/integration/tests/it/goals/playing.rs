@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_course::Session;
-use faultline_course::goal::{Board, Headless, Input, Play, PlayError, Subject};
+use faultline_attempts::{Headless, Input, Play, PlayError};
+use faultline_goals::{Board, Subject};
+use faultline_session::Session;
 use faultline_sim::Time;
 
 use super::{Fixture, edited, finish, rows};

@@ -1,7 +1,8 @@
 //! Grading attempts that are submitted as runs, which anybody may have edited.
 
-use faultline_course::goal::{Input, PlayError};
-use faultline_course::{MAX_TIME_NS, Panes, Run, Session, TimedCommand};
+use faultline_attempts::{Input, PlayError};
+use faultline_run::{MAX_TIME_NS, Panes, Run, TimedCommand};
+use faultline_session::Session;
 
 use super::Fixture;
 use crate::tiny::pairs;

@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_course::author::{Files, Selection};
-use faultline_course::{Address, Session};
+use faultline_compiler::Selection;
 use faultline_design::Design;
 use faultline_page::Notice;
 use faultline_page::brief::BriefMessage;
@@ -11,6 +10,9 @@ use faultline_page::goal::Author;
 use faultline_page::incident::Responder;
 use faultline_page::journey::Journey;
 use faultline_page::studio::{Studio, StudioDialog, StudioMessage};
+use faultline_parser::Files;
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_storage::backup::Backup;
 use faultline_storage::results::{self, Results};
 use faultline_storage::review::Review;

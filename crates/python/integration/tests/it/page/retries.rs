@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use faultline_course::Address;
-use faultline_course::goal::Headless;
+use faultline_attempts::Headless;
 use faultline_goals::variants::{SEEDS, VariantError};
 use faultline_page::goal::GoalMessage;
+use faultline_sharing::Address;
 use faultline_storage::Store as _;
 use faultline_storage::results::{self, GoalResult};
 use faultline_storage::revealed::WAIT_MS;

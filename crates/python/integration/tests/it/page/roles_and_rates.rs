@@ -1,8 +1,8 @@
 //! Changing settings in runs that use Python: scripted faults still hit the node with the intended
 //! role, such as the leader, and rates can change in mid-run.
 
-use faultline_course::Panes;
 use faultline_page::intent::Intent;
+use faultline_run::Panes;
 use faultline_sim::Time;
 use faultline_systems::Value;
 use faultline_systems::testing::number;

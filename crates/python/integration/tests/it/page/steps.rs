@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::env;
 
-use faultline_course::Address;
 use faultline_page::state::Modal;
+use faultline_sharing::Address;
 
 use crate::support::{COURSE, DIALS, EXERCISE, ROUTING, STALE_READ, Tab};
 

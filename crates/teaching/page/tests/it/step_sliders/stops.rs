@@ -2,11 +2,11 @@
 //!
 //! The integration tests include this file for the lessons that need Python.
 
-use faultline_course::Session;
-use faultline_course::author::offered_slider;
+use faultline_compiler::offered_slider;
 use faultline_curriculum::slider::Slider;
 use faultline_experiments::{Figures, Side, Summary};
 use faultline_page::playback::HasPlayback as _;
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_view::View;
 use faultline_view::comparison::Headline;

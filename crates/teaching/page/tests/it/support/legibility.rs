@@ -6,8 +6,8 @@
 use std::path::PathBuf;
 use std::{env, fs};
 
-use faultline_course::author::offered_slider;
-use faultline_course::author::screens::{Canvas, SLIDER_SCREENS, Screen};
+use faultline_compiler::offered_slider;
+use faultline_compiler::screens::{Canvas, SLIDER_SCREENS, Screen};
 use faultline_page::intent::Intent;
 use faultline_page::playback::HasPlayback as _;
 use faultline_view::svg::{self, Description};

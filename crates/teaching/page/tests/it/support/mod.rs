@@ -13,13 +13,16 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use std::task::Poll;
 
-use faultline_course::author::Files;
-use faultline_course::{Course, Recorded, RecordingRequest, Session, compile};
+use faultline_compiler::compile;
+use faultline_curriculum::Course;
 use faultline_page::goal::Records;
 use faultline_page::incident::Recorder;
 use faultline_page::panel::Panel;
 use faultline_page::studio::library::Storage;
 use faultline_page::vote::Browser;
+use faultline_parser::Files;
+use faultline_run::{Recorded, RecordingRequest};
+use faultline_session::Session;
 use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_storage::results::{self, GoalResult, Results};
 use faultline_storage::{Full, Store};

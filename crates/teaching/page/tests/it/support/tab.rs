@@ -6,10 +6,9 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_course::author::as_shown;
-use faultline_course::author::{goals_of, incident_of};
-use faultline_course::suite::Feedback;
-use faultline_course::{Address, Course, Lesson, Readings, SavedRun, Session, plain, playground};
+use faultline_compiler::{as_shown, goals_of, incident_of};
+use faultline_curriculum::suite::Feedback;
+use faultline_curriculum::{Course, Lesson, Readings, plain};
 use faultline_edits::{Edits, Material, Original};
 use faultline_page::activity::Activity;
 use faultline_page::brief::{ActiveBrief, LessonBriefs};
@@ -24,6 +23,9 @@ use faultline_page::opening::{Opening, first_run};
 use faultline_page::playback::{HasPlayback as _, Tick};
 use faultline_page::vote::Lecture;
 use faultline_page::{Control, Effect, Environment, LessonState, Message, Notice, Timer, clock};
+use faultline_run::SavedRun;
+use faultline_session::{Session, playground};
+use faultline_sharing::Address;
 use faultline_storage::bookmarks;
 use faultline_view::Selection;
 use faultline_view::display::Rect;

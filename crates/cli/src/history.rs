@@ -6,8 +6,8 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use clap::{ArgAction, ValueEnum};
+use faultline_consistency::linearizability::Model;
 use faultline_history::{Kind, MAX_BYTES, Operations, Options, Recording, Stats, read};
-use faultline_linearizability::Model;
 use faultline_sim::Span;
 
 use crate::failure::Failure;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use faultline_linearizability::{Operation, Verdict};
+use faultline_consistency::linearizability::{Operation, Verdict};
 use faultline_page::spacetime::answers::describe_operation;
 use faultline_systems::Lab;
 use faultline_systems::text::grouped;

@@ -4,9 +4,9 @@
 
 use std::collections::BTreeMap;
 
+use faultline_consistency::isolation::{Outcome, Transaction};
+use faultline_consistency::linearizability::{Action, Model, Operation};
 use faultline_input::nearest::did_you_mean;
-use faultline_isolation::{Outcome, Transaction};
-use faultline_linearizability::{Action, Model, Operation};
 use serde_json::Value;
 
 use crate::operations::{self, Operations};

@@ -44,8 +44,8 @@ mod value;
 
 use std::fmt;
 
+use faultline_consistency::linearizability::Model;
 use faultline_input::text::decode;
-use faultline_linearizability::Model;
 use serde_json::Value;
 
 pub use operations::{Operations, OperationsReport};

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use faultline_consistency::isolation::Outcome;
+use faultline_consistency::linearizability::{
+    Action, Model, Operation, Value as Held, Verdict, check,
+};
 use faultline_input::nearest::did_you_mean;
 use faultline_input::records::HistoryLine;
-use faultline_isolation::Outcome;
-use faultline_linearizability::{Action, Model, Operation, Value as Held, Verdict, check};
 use serde::Serialize;
 use serde_json::{Value, json};
 

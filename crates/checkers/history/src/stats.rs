@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_isolation::Outcome;
+use faultline_consistency::isolation::Outcome;
 use serde::Serialize;
 
 /// The outcomes of a history's operations or transactions, as JSON shows them.

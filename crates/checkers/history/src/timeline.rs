@@ -4,8 +4,8 @@ mod finding;
 
 use std::collections::BTreeMap;
 
-use faultline_isolation::Outcome;
-use faultline_linearizability::{Action, Operation};
+use faultline_consistency::isolation::Outcome;
+use faultline_consistency::linearizability::{Action, Operation};
 use serde::Serialize;
 use serde_json::Value;
 

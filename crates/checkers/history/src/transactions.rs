@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use faultline_input::nearest::did_you_mean;
-use faultline_input::records::{TransactionRecord, TransactionsLine};
-use faultline_isolation::{
+use faultline_consistency::isolation::{
     Action, Anomaly, Level, Operation, Outcome, Transaction, check, key_in_words,
 };
+use faultline_input::nearest::did_you_mean;
+use faultline_input::records::{TransactionRecord, TransactionsLine};
 use serde::Serialize;
 use serde_json::Value;
 

@@ -7,8 +7,8 @@ mod mechanism;
 mod narration;
 mod picture;
 
+use faultline_consistency::linearizability::Model;
 use faultline_derive::Params;
-use faultline_linearizability::Model;
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::PEOPLE;

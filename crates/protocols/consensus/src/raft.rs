@@ -26,7 +26,7 @@ pub(crate) mod target;
 
 use std::fmt::Write;
 
-use faultline_linearizability::Model;
+use faultline_consistency::linearizability::Model;
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::typed::{CommandLine, ReadTyped};

@@ -17,7 +17,7 @@ mod process;
 mod shard;
 mod two_phase_commit;
 
-use faultline_isolation::{Action, Operation, Outcome, Transaction};
+use faultline_consistency::isolation::{Action, Operation, Outcome, Transaction};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::traffic::live::NEVER;

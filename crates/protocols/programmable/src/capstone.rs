@@ -10,7 +10,7 @@ mod playground;
 mod process;
 mod program;
 
-use faultline_linearizability::{Action, Model};
+use faultline_consistency::linearizability::{Action, Model};
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;

@@ -11,8 +11,8 @@ mod profile;
 
 use std::rc::Rc;
 
-use faultline_isolation::Transaction;
-use faultline_linearizability::Model;
+use faultline_consistency::isolation::Transaction;
+use faultline_consistency::linearizability::Model;
 use faultline_runtime::code::{CodeSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{

@@ -23,7 +23,7 @@ mod wording;
 
 use std::rc::Rc;
 
-use faultline_linearizability::Model;
+use faultline_consistency::linearizability::Model;
 use faultline_runtime::code::{CodeSpec, Datum, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::shortened;

@@ -21,7 +21,7 @@ mod workload;
 use std::fmt::Write;
 use std::rc::Rc;
 
-use faultline_linearizability::Model;
+use faultline_consistency::linearizability::Model;
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;

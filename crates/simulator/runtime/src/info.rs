@@ -1,6 +1,6 @@
 //! A system's description: its name, parameters, commands and metrics.
 
-use faultline_linearizability::Model;
+use faultline_consistency::linearizability::Model;
 use faultline_sim::Span;
 use faultline_view::Label;
 use serde::Serialize;

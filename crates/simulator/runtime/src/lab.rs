@@ -3,8 +3,8 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use faultline_isolation::Transaction;
-use faultline_linearizability::Operation;
+use faultline_consistency::isolation::Transaction;
+use faultline_consistency::linearizability::Operation;
 use faultline_sim::{
     CommandId, Entry, EntryId, FaultKind, Kernel, Limits, Model as _, NodeId, Placed, Span, Time,
     Timeline, World,

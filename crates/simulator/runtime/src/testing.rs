@@ -1,6 +1,6 @@
 //! Helpers for testing systems. They panic on invalid input.
 
-use faultline_linearizability::{Action, Operation};
+use faultline_consistency::linearizability::{Action, Operation};
 use faultline_sim::{Purpose, Span, Stream, Time};
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism::{self, Focus};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use faultline_linearizability::{Action, Operation};
+use faultline_consistency::linearizability::{Action, Operation};
 
 use crate::{NodeId, Time};
 

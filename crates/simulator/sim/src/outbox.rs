@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use faultline_linearizability::Action;
+use faultline_consistency::linearizability::Action;
 
 use crate::trace::Kind;
 use crate::world::Core;

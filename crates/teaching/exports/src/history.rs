@@ -1,7 +1,7 @@
 //! Exports the clients' operations, one per line, in the format that `faultline history` reads.
 
+use faultline_consistency::linearizability::{Action, Model, Operation};
 use faultline_input::records::HistoryLine;
-use faultline_linearizability::{Action, Model, Operation};
 use faultline_sim::Time;
 use faultline_systems::Lab;
 use faultline_systems::judge::TRANSACTIONS_MAX;

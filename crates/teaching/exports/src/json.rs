@@ -1,6 +1,6 @@
 //! A run's results, as one JSON object on one line.
 
-use faultline_linearizability::Verdict;
+use faultline_consistency::linearizability::Verdict;
 use faultline_session::{Session, names};
 use faultline_sim::Time;
 use faultline_systems::{Metrics, PlacedCommand, PropertyReport, PropertyState, Values};

@@ -1,8 +1,8 @@
 //! Exports transactions, one history per line, in the format that `faultline history --model
 //! transactions` reads.
 
+use faultline_consistency::isolation::{Action, Operation, Outcome, Transaction};
 use faultline_input::records::{TransactionRecord, TransactionsLine};
-use faultline_isolation::{Action, Operation, Outcome, Transaction};
 use serde_json::{Value, json};
 
 pub(crate) fn history(id: String, transactions: &[Transaction]) -> TransactionsLine {

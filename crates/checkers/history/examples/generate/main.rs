@@ -7,7 +7,7 @@ mod workload;
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-use faultline_isolation::{Action, Operation, Outcome};
+use faultline_consistency::isolation::{Action, Operation, Outcome};
 use workload::{Planted, Workload};
 
 const SETTINGS: &str = "\

@@ -1,7 +1,7 @@
 //! Clients of a strictly serialisable store, with at most one anomaly planted among their
 //! transactions.
 
-use faultline_isolation::{Action, Operation, Outcome, Transaction, Value};
+use faultline_consistency::isolation::{Action, Operation, Outcome, Transaction, Value};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

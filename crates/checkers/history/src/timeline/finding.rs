@@ -1,7 +1,7 @@
 //! A verdict in words, with the operations that a reader should look at.
 
-use faultline_isolation::{Anomaly, Dependency, DependencyKind, key_in_words};
-use faultline_linearizability::{Action, Model, Operation, Value as Held};
+use faultline_consistency::isolation::{Anomaly, Dependency, DependencyKind, key_in_words};
+use faultline_consistency::linearizability::{Action, Model, Operation, Value as Held};
 use serde::Serialize;
 
 use crate::value::brief;

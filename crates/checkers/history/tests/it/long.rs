@@ -3,7 +3,7 @@
 #[path = "../../examples/generate/workload.rs"]
 mod workload;
 
-use faultline_isolation::{Action, Anomaly, Transaction, Verdict, check};
+use faultline_consistency::isolation::{Action, Anomaly, Transaction, Verdict, check};
 use workload::{Planted, Workload};
 
 const TRANSACTIONS: usize = 5_000;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use faultline_linearizability::{Action, Incremental, Model, Operation, Verdict};
+use faultline_consistency::linearizability::{Action, Incremental, Model, Operation, Verdict};
 use faultline_sim::Kernel;
 
 /// The checker and its findings so far.

@@ -1,6 +1,6 @@
 //! The clients' responses, in sentences.
 
-use faultline_linearizability::{Action, Operation};
+use faultline_consistency::linearizability::{Action, Operation};
 use faultline_runtime::Scene;
 use faultline_runtime::panels::newest;
 use faultline_sim::{NodeId, Time};

@@ -1,7 +1,7 @@
 //! The results: a timeline of each client's operations and each replica's value, and the first
 //! response that is not linearizable.
 
-use faultline_linearizability::{Action, Operation};
+use faultline_consistency::linearizability::{Action, Operation};
 use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
 use faultline_sim::{NodeId, Time};

@@ -2,11 +2,10 @@
 
 use std::sync::Arc;
 
-use faultline_linearizability::{Action, Operation, Verdict};
+use faultline_consistency::linearizability::{Action, Operation, Verdict};
 use faultline_runtime::Lab;
-use faultline_runtime::testing::told;
 use faultline_runtime::testing::{
-    is_violated, number, play, replay, seek, troubles, undecided_history,
+    is_violated, number, play, replay, seek, told, troubles, undecided_history,
 };
 use faultline_testing::seeds;
 

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use faultline_linearizability::Action;
+use faultline_consistency::linearizability::Action;
 use faultline_runtime::traffic::live::NEVER;
 use faultline_sim::{NodeId, OperationId, Outbox, Span, Time, TimerId};
 use faultline_view::Label;

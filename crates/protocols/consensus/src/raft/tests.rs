@@ -10,7 +10,7 @@ mod results;
 mod schedules;
 mod transfer;
 
-use faultline_linearizability::{Model, Verdict, check};
+use faultline_consistency::linearizability::{Model, Verdict, check};
 use faultline_runtime::commands::{Names, Words, read_fault};
 use faultline_runtime::testing::{number, play, property, replay, seek};
 use faultline_runtime::{Lab, PropertyState, System, Values};

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_isolation::{Action, Operation, Outcome, Transaction};
+use faultline_consistency::isolation::{Action, Operation, Outcome, Transaction};
 use faultline_runtime::traffic::live::NEVER;
 use faultline_sim::{NodeId, Outbox, Span, Time, TimerId};
 

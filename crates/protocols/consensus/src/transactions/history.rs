@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use faultline_isolation::{Action, Level, Outcome, Transaction, check};
+use faultline_consistency::isolation::{Action, Level, Outcome, Transaction, check};
 use faultline_runtime::judge::TRANSACTIONS_MAX;
 use faultline_sim::Time;
 

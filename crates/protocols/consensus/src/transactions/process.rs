@@ -3,8 +3,8 @@
 use std::fmt::{self, Display};
 use std::rc::Rc;
 
+use faultline_consistency::isolation::Transaction;
 use faultline_derive::{Choice, Params, Payload};
-use faultline_isolation::Transaction;
 use faultline_sim::{NodeId, Outbox, Process, Span, Time};
 
 use super::bank::{Account, Accounts, Balances, Request};

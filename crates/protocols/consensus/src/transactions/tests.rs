@@ -1,6 +1,6 @@
 //! Fixed schedules, crashes at every step, random faults, and runs that leave out a rule.
 
-use faultline_isolation::{Level, check};
+use faultline_consistency::isolation::{Level, check};
 use faultline_runtime::testing::{is_violated, number, numbers, play, replay, seek, troubles};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Purpose, Span, Stream, Time};

@@ -6,8 +6,8 @@
 use std::borrow::Cow;
 use std::fmt::{self, Display};
 
+use faultline_consistency::linearizability::Action;
 use faultline_derive::{Choice, Params, Payload};
-use faultline_linearizability::Action;
 use faultline_sim::{NodeId, OperationId, Outbox, Process, Span};
 use faultline_view::Label;
 use litemap::LiteMap;

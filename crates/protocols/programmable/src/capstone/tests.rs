@@ -1,6 +1,6 @@
 //! Tests of the chaos monkey, the verdicts on a program's results, and the hand-outs' scripts.
 
-use faultline_linearizability::Verdict;
+use faultline_consistency::linearizability::Verdict;
 use faultline_runtime::testing::{expect_said, number, numbers, play};
 use faultline_runtime::typed::{CommandLine, Prints};
 use faultline_runtime::{Lab, MetricValue};

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_isolation::{
+use faultline_consistency::isolation::{
     Action, Anomaly, Dependency, DependencyKind, Level, Operation, Transaction, Value,
 };
 use faultline_runtime::text::listed;
@@ -139,7 +139,8 @@ fn small_violating_subset(all: &[Transaction], level: Level) -> Vec<usize> {
     for _ in 0..CHECKS_MAX {
         let end = (start + chunk_length).min(remaining.len());
         let rest = [&remaining[..start], &remaining[end..]].concat();
-        let verdict = faultline_isolation::check(&restricted(all, &rest), &mut || false);
+        let verdict =
+            faultline_consistency::isolation::check(&restricted(all, &rest), &mut || false);
         match verdict.allows(level) {
             Some(false) => remaining = rest,
             _ => start = end,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_isolation::Transaction;
+use faultline_consistency::isolation::Transaction;
 use faultline_runtime::code::{CodeSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{

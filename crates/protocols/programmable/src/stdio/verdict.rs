@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use faultline_linearizability::Operation;
+use faultline_consistency::linearizability::Operation;
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::counted;
 use faultline_sim::Time;

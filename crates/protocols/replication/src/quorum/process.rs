@@ -45,8 +45,8 @@
 use std::fmt::{self, Display};
 use std::rc::Rc;
 
+use faultline_consistency::linearizability::Action;
 use faultline_derive::Payload;
-use faultline_linearizability::Action;
 use faultline_sim::{NodeId, OperationId, Outbox, Process, Span};
 use faultline_view::Label;
 

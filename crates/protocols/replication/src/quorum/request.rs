@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display};
 
-use faultline_linearizability::Action;
+use faultline_consistency::linearizability::Action;
 use faultline_sim::{NodeId, OperationId, Outbox, Time, TimerId};
 use faultline_view::Label;
 

@@ -1,10 +1,9 @@
 //! The workshop's exact output, the quorums' guarantees over many seeds, and repairs.
 
-use faultline_linearizability::{Action, Model, Verdict, check as check_history};
+use faultline_consistency::linearizability::{Action, Model, Verdict, check as check_history};
 use faultline_runtime::Lab;
-use faultline_runtime::testing::told;
 use faultline_runtime::testing::{
-    Pairs, expect_said, is_violated, number, play, replay, run, seek,
+    Pairs, expect_said, is_violated, number, play, replay, run, seek, told,
 };
 use faultline_sim::Time;
 use faultline_testing::seeds;

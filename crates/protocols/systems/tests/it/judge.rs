@@ -1,6 +1,6 @@
 //! The linearizability check on real runs.
 
-use faultline_linearizability::Verdict;
+use faultline_consistency::linearizability::Verdict;
 use faultline_systems::testing::{replay, undecided_history};
 use faultline_systems::{Lab, Values, find};
 

@@ -9,7 +9,7 @@ mod studio;
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 
-use faultline_linearizability::Action;
+use faultline_consistency::linearizability::Action;
 use faultline_sim::{Span, Time};
 use faultline_systems::{Lab, Values, find, registry};
 

@@ -1,7 +1,6 @@
 //! The native functions that protocols use: the lesson's module, and the history checkers.
 
-use faultline_isolation as isolation;
-use faultline_linearizability as linearizability;
+use faultline_consistency::{isolation, linearizability};
 use faultline_runtime::lab::judge::judge;
 use rustpython_vm::builtins::{PyBaseExceptionRef, PyTupleRef};
 use rustpython_vm::{PyObjectRef, PyResult, TryFromObject, VirtualMachine};

@@ -1,6 +1,6 @@
 //! Checks any store's client history for linearizability.
 
-use faultline_linearizability::{Model, Operation, Verdict, check_borrowed};
+use faultline_consistency::linearizability::{Model, Operation, Verdict, check_borrowed};
 use faultline_sim::Kernel;
 
 use super::Lab;

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::ops::Deref;
 use std::rc::Rc;
 
-use faultline_isolation::Transaction;
+use faultline_consistency::isolation::Transaction;
 use faultline_sim::property::{Quantifier, Verdict};
 use faultline_sim::{
     Entry, EntryId, Fault, FaultError, Kernel, MessageId, Monitor, NodeId, Outcome, Payload,

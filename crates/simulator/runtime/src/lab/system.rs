@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_isolation::Transaction;
+use faultline_consistency::isolation::Transaction;
 use faultline_sim::{
     Entry, Fault, FaultError, Flight, Limits, Monitor, NodeId, Process, Time, World,
 };

@@ -5,7 +5,7 @@ use std::collections::vec_deque;
 use std::ops::Deref;
 use std::sync::Arc;
 
-use faultline_linearizability::Operation;
+use faultline_consistency::linearizability::Operation;
 use litemap::LiteMap;
 
 use crate::clock::Clock;

@@ -1,6 +1,6 @@
 //! A client's answer in words, for the diagram's verdict on linearizability.
 
-use faultline_linearizability::{Action, Operation};
+use faultline_consistency::linearizability::{Action, Operation};
 
 use crate::clock;
 

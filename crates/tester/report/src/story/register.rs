@@ -5,7 +5,7 @@
 
 use std::ptr;
 
-use faultline_linearizability::{Action, Model, Operation, Verdict};
+use faultline_consistency::linearizability::{Action, Model, Operation, Verdict};
 use faultline_nodes::{Finding, Outcome, Request, Status};
 use faultline_runtime::lab::judge::judge;
 

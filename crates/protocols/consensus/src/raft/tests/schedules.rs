@@ -1,6 +1,6 @@
 //! Schedules from other implementations' tests and bug reports, with their expected outcomes.
 
-use faultline_linearizability::Action;
+use faultline_consistency::linearizability::Action;
 use faultline_runtime::commands::{Names, Words, read_fault};
 use faultline_runtime::{System, Values};
 use faultline_sim::{Network, NodeId, Span, Time, World};

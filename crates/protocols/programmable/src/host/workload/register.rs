@@ -1,6 +1,6 @@
 //! `lin-kv`: the reads, writes and compare-and-sets of each key are linearizable.
 
-use faultline_linearizability::{Action, Model, Operation, Value, Verdict};
+use faultline_consistency::linearizability::{Action, Model, Operation, Value, Verdict};
 use faultline_runtime::code::Datum;
 use faultline_runtime::lab::judge::judge;
 use faultline_sim::{Kernel, Stream};

@@ -1,10 +1,10 @@
 //! `txn-rw-register` and `txn-list-append`: the history keeps the chosen isolation level.
 
-use faultline_derive::Choice;
-use faultline_isolation::{
+use faultline_consistency::isolation::{
     Action, Anomaly, Dependency, DependencyKind, Level, Operation, Outcome, ReadFault, Transaction,
     Verdict,
 };
+use faultline_derive::Choice;
 use faultline_runtime::code::Datum;
 
 use super::{Index, Workload};
@@ -214,7 +214,7 @@ pub struct Violation<'a> {
 /// Which levels allow some transactions, as far as a bounded search can tell.
 fn search(transactions: &[Transaction]) -> Verdict {
     let mut calls = 0;
-    faultline_isolation::check(transactions, &mut || {
+    faultline_consistency::isolation::check(transactions, &mut || {
         calls += 1;
         calls < SEARCH_BUDGET
     })
@@ -542,8 +542,8 @@ fn first_difference(key: i64, ours: &Datum, theirs: &Datum) -> Highlights {
 
 #[cfg(test)]
 mod tests {
-    use faultline_isolation::Dependency;
-    use faultline_isolation::DependencyKind::{ReadWrite, WriteRead, WriteWrite};
+    use faultline_consistency::isolation::Dependency;
+    use faultline_consistency::isolation::DependencyKind::{ReadWrite, WriteRead, WriteWrite};
 
     use super::*;
 

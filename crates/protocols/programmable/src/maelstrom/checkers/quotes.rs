@@ -1,7 +1,7 @@
 //! Quotes the requests and values behind a finding, for a failed test's message. The stage has room
 //! only for the finding itself.
 
-use faultline_isolation::{Action, Anomaly, Dependency, DependencyKind, Transaction};
+use faultline_consistency::isolation::{Action, Anomaly, Dependency, DependencyKind, Transaction};
 use faultline_runtime::text::listed;
 
 use crate::host::finding::Finding;

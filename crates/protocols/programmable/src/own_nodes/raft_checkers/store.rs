@@ -1,6 +1,6 @@
 //! Checks on a replicated store as its clients see it, apart from linearizability.
 
-use faultline_linearizability::{Action, Operation};
+use faultline_consistency::linearizability::{Action, Operation};
 use faultline_runtime::Lab;
 use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Time};

@@ -1,7 +1,7 @@
 //! Tests each workload's checker, by feeding it the requests and outcomes of two clients and two
 //! nodes.
 
-use faultline_linearizability::{Action, Operation};
+use faultline_consistency::linearizability::{Action, Operation};
 use faultline_runtime::code::Datum;
 use faultline_runtime::testing::undecided_history;
 use faultline_runtime::{System, Values};

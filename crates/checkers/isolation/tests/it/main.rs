@@ -1,7 +1,0 @@
-//! The isolation checker against known histories and a brute-force search.
-
-#![cfg(not(target_arch = "wasm32"))]
-
-mod all_orders;
-mod common;
-mod rules;

@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use faultline_design::limits::FILE_BYTES_MAX;
-use faultline_design::settings::Site;
-use faultline_design::value::{self, BareTime, time_text};
-use faultline_design::{Design, DesignError, EXAMPLES, example};
 use faultline_input::nearest::did_you_mean;
 use faultline_run::{Panes, Run};
+use faultline_studio::design::limits::FILE_BYTES_MAX;
+use faultline_studio::design::settings::Site;
+use faultline_studio::design::value::{self, BareTime, time_text};
+use faultline_studio::design::{Design, DesignError, EXAMPLES, example};
 use faultline_systems::design::DESIGN;
 use faultline_systems::text::listed;
 use faultline_systems::{ParamSpec, SystemInfo, Value, find};

@@ -27,7 +27,7 @@ const CRATE_PARTS: [&str; 5] = ["Cargo.toml", "build.rs", "fonts", "python", "sr
 fn main() -> io::Result<()> {
     let mut hash = XxHash64::with_seed(0);
     hash_path(Path::new("../../../Cargo.lock"), &mut hash)?;
-    // These are compiled into `faultline-design`.
+    // These are compiled into `faultline_studio::design`.
     hash_path(Path::new("../../../examples/studio"), &mut hash)?;
     for layer in LAYERS.map(|layer| Path::new("../..").join(layer)) {
         for name in names_in(&layer)? {

@@ -1,11 +1,10 @@
 //! The stage, with a real button over each part and connection.
 
-use faultline_design::Item;
-use faultline_page::Message;
 use faultline_page::brief::Pointer;
-use faultline_page::panes;
 use faultline_page::state::ViewChoice;
 use faultline_page::studio::{Offer, StudioMessage, Zoom, placing};
+use faultline_page::{Message, panes};
+use faultline_studio::design::Item;
 use faultline_studio::picture::Layout;
 use faultline_view::display::{Point, Size};
 use web_sys::Element;

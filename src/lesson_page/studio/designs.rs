@@ -1,9 +1,9 @@
 //! The list of saved designs and examples, and designs as files.
 
-use faultline_design::limits::FILE_BYTES_MAX;
-use faultline_design::{Design, EXAMPLES, Example};
 use faultline_page::studio::library::Entry;
 use faultline_page::studio::{Edit, StudioDialog, StudioMessage};
+use faultline_studio::design::limits::FILE_BYTES_MAX;
+use faultline_studio::design::{Design, EXAMPLES, Example};
 use faultline_systems::text::pluralise;
 use js_sys::{Date, Uint8Array};
 use wasm_bindgen::JsValue;

@@ -1,8 +1,8 @@
 //! The parts that can be added: each is pressed, or dragged onto the picture.
 
-use faultline_design::{Item, Kind};
 use faultline_page::brief::Pointer;
 use faultline_page::studio::{Edit, StudioMessage};
+use faultline_studio::design::{Item, Kind};
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;

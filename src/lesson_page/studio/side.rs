@@ -1,11 +1,11 @@
 //! The side panel: the results, and beneath them whatever is selected or followed.
 
 use faultline_curriculum::Lesson;
-use faultline_design::Item;
 use faultline_page::panes;
 use faultline_page::studio::results::{FOOTNOTE, Row, is_crowded};
 use faultline_page::studio::{StudioDialog, StudioMessage, machine_faults};
 use faultline_sharing::Address;
+use faultline_studio::design::Item;
 use yew::prelude::*;
 
 use super::follow;

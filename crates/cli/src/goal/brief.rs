@@ -7,12 +7,12 @@ use std::process::ExitCode;
 use faultline_briefs::terms::VARIABLES;
 use faultline_briefs::{Brief, Outcome, Report};
 use faultline_curriculum::Course;
-use faultline_design::Design;
 use faultline_goals::translate::Translator;
 use faultline_goals::{Goal, Line};
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sharing::Address;
+use faultline_studio::design::Design;
 use serde_json::{Map, Value, json};
 
 use super::{Args, Format, write_checklist};

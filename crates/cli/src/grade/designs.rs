@@ -1,10 +1,10 @@
 //! The designs in a hand-in, as attempts at design briefs.
 
 use faultline_briefs::Brief;
-use faultline_design::Design;
 use faultline_goals::Goal;
 use faultline_run::Run;
 use faultline_storage::backup::Backup;
+use faultline_studio::design::Design;
 use faultline_systems::design::DESIGN;
 
 /// The most designs that are tested, and the most that are read, among those that a backup holds

@@ -24,10 +24,10 @@ mod sources;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use faultline_design::Kind;
 use faultline_sim::{NodeId, Status, Time, World};
 
 use crate::Machine;
+use crate::design::Kind;
 use crate::event::{Event, Notice};
 use crate::message::{LogEntry, Operation, Outcome, Record, Request, RequestId};
 use crate::parts::Store;

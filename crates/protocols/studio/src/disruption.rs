@@ -1,10 +1,11 @@
 //! The studio's own commands, which inject or repair a fault in a whole zone, part or connection.
 
-use faultline_design::{Design, Part, zone_letter};
 use faultline_runtime::commands::Words;
 use faultline_runtime::text::{capitalised, excerpt, grouped, listed};
 use faultline_runtime::{CommandError, CommandSpec};
 use faultline_sim::{Fault, LinkChange, NodeId};
+
+use crate::design::{Design, Part, zone_letter};
 
 /// The most links that may be cut. Every message is compared with every cut link, so more would
 /// stall the run.

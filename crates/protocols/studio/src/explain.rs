@@ -23,8 +23,9 @@ pub(crate) mod words;
 
 use std::ops::Range;
 
-use faultline_design::Design;
 use faultline_runtime::Lab;
+
+use crate::design::Design;
 
 use draft::{Draft, Extent};
 pub use hindsight::{cause_of, in_hindsight};

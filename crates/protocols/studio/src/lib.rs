@@ -10,6 +10,7 @@
 mod audit;
 mod catalogue;
 mod confirmed;
+pub mod design;
 pub mod diagnosis;
 pub mod disruption;
 pub mod event;

@@ -7,13 +7,13 @@ mod waits;
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
-use faultline_design::{Kind, settings};
 use faultline_runtime::SharedVec;
 use faultline_runtime::traffic::Latencies;
 use faultline_sim::{NodeId, Span, Time, World};
 
 use crate::Machine;
 use crate::audit::Findings;
+use crate::design::{Kind, settings};
 use crate::event::{Event, Notice};
 use crate::message::{Failure, Operation, Outcome, RequestId};
 use crate::plan::Plan;

@@ -3,11 +3,11 @@
 
 use std::ops::Range;
 
-use faultline_design::{Design, Kind, settings};
 use faultline_runtime::{Scene, Values};
 use faultline_sim::{NodeId, Span, Status as State, Time};
 
 use crate::Studio;
+use crate::design::{Design, Kind, settings};
 use crate::status::{Load, MachineStatus, Role, Second, Status, ZoneState};
 
 /// Beyond this utilisation, queues grow quickly.

@@ -12,10 +12,10 @@ mod queue;
 mod router;
 mod service;
 
-use faultline_design::Kind;
 use faultline_runtime::NodeState;
 use faultline_sim::NodeId;
 
+use crate::design::Kind;
 use crate::machine::{Call, Context, Memo, Signal, Task, Timer, Workers};
 use crate::message::{Answer, Message};
 use crate::plan::Plan;

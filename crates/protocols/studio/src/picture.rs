@@ -17,12 +17,13 @@ mod title;
 mod workers;
 mod zones;
 
-use faultline_design::{Design, Kind};
 use faultline_runtime::{ClusterView, Scene};
 use faultline_view::display::{Anchor, Point, Rect, Size};
 use faultline_view::legibility::SMALLEST_TEXT;
 use faultline_view::mechanism::{Badge, Diagram, Mechanism, Pen, TextStyle};
 use faultline_view::{NodeKind, Tone, Topology, TopologyNode, View};
+
+use crate::design::{Design, Kind};
 
 pub use layout::{Layout, needed};
 pub use results::{Trend, charts};

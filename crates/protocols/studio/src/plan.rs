@@ -8,9 +8,9 @@ mod stores;
 
 use std::ops::Range;
 
-use faultline_design::{Design, Kind, settings};
 use faultline_sim::{NodeId, Span, Time};
 
+use crate::design::{Design, Kind, settings};
 use crate::machine::Members;
 use crate::message::{Outcome, Request, Value};
 pub(crate) use placement::Placement;
@@ -252,7 +252,7 @@ fn link_plan(design: &Design, index: usize) -> LinkPlan {
     }
 }
 
-fn cache_placement(part: &faultline_design::Part) -> Placement {
+fn cache_placement(part: &crate::design::Part) -> Placement {
     let cache = settings::Cache::read(&part.settings);
     let member = |index| {
         if index < cache.nodes {

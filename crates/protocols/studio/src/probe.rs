@@ -1,11 +1,11 @@
 //! Queries on a run that let a fault search inject a fault at a critical moment, and then check the
 //! damage.
 
-use faultline_design::Kind;
 use faultline_runtime::Lab;
 use faultline_sim::NodeId;
 
 use crate::Studio;
+use crate::design::Kind;
 use crate::event::Event;
 use crate::message::{Change, Operation, Outcome, RequestId};
 use crate::status::unflushed;

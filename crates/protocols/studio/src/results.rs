@@ -1,10 +1,10 @@
 //! The table of results, for the page's side panel and the exported picture.
 
-use faultline_design::Kind;
 use faultline_runtime::text::grouped;
 use faultline_runtime::{Lab, MetricValue, Metrics};
 
 use crate::Studio;
+use crate::design::Kind;
 use crate::follow::{Category, Subject};
 use crate::status::Outcomes;
 

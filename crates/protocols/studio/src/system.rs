@@ -6,7 +6,6 @@ mod narration;
 
 use std::rc::Rc;
 
-use faultline_design::{Design, Kind};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
     EarlyEnd, MetricSpec, Metrics, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo,
@@ -18,6 +17,7 @@ use faultline_view::{Label, View};
 use crate::Machine;
 use crate::audit::Audit;
 use crate::confirmed::Confirmed;
+use crate::design::{Design, Kind};
 use crate::disruption::Disruption;
 use crate::event::Event;
 use crate::memory::{self, Memory};
@@ -262,7 +262,7 @@ impl System for Studio {
         let machine = run.node(node);
         let disk = run.disk(node);
         if let Some(zone) = run.config().zone_of(node) {
-            into.state("zone", &faultline_design::zone_letter(zone));
+            into.state("zone", &crate::design::zone_letter(zone));
         }
         machine.part.behaviour().inspect(run.config(), into);
         if let Some(workers) = machine.part.workers() {

@@ -1,9 +1,9 @@
 //! Describes a brief's faults in sentences. The text is generated from the brief's terms, so it
 //! cannot differ from what the test does.
 
-use faultline_design::Kind;
 use faultline_runtime::text::{grouped, listed};
 use faultline_sim::Span;
+use faultline_studio::design::Kind;
 
 use crate::Brief;
 use crate::cost::autoscales;

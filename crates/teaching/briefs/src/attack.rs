@@ -5,10 +5,10 @@
 //! its roles, and machines with the same role count as one. Zones are never equivalent, so each
 //! gets a fault in turn. Where it can, a fault waits until its machine is in the middle of a write.
 
-use faultline_design::{Design, Kind};
 use faultline_runtime::Lab;
 use faultline_sim::{Span, Time};
 use faultline_studio::Studio;
+use faultline_studio::design::{Design, Kind};
 use faultline_studio::message::Operation;
 use faultline_studio::probe::{client_trusts_unflushed, is_charging, write_in_progress};
 use faultline_studio::status::{MachineStatus, Role, Status};

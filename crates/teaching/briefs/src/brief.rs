@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_design::Design;
 use faultline_goals::{Goal, Line, Mark};
 use faultline_run::{Run, with_overrides};
 use faultline_runtime::design::DESIGN;
+use faultline_studio::design::Design;
 use faultline_studio::{INFO, design_of};
 
 use crate::game::design_of_move;

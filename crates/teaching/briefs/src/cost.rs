@@ -1,8 +1,8 @@
 //! The cost of a design. A fixed fleet's cost is known in advance, but an autoscaled one's is known
 //! only for each run.
 
-use faultline_design::{Design, Part};
 use faultline_goals::{Line, Mark};
+use faultline_studio::design::{Design, Part};
 
 use crate::Brief;
 use crate::report::dollars;

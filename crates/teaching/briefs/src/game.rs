@@ -1,9 +1,9 @@
 //! A brief as a [`Game`], so that scripts, links and `grade` treat it like any other goal.
 
-use faultline_design::Design;
 use faultline_goals::game::{Game, GoalSession, go_to};
 use faultline_goals::{Board, Goal, Verdict};
 use faultline_sim::Time;
+use faultline_studio::design::Design;
 
 use crate::{Brief, Report, Test, design_in};
 

@@ -1,12 +1,12 @@
 //! Reads the promises and the score from a finished run.
 
-use faultline_design::{Design, Item};
 use faultline_goals::checklist::{self, Checklist};
 use faultline_goals::expr::{Expr, Function, Value};
 use faultline_goals::scope::{Memory, Scope};
 use faultline_goals::{Line, Mark};
 use faultline_runtime::{Lab, MetricValue, Metrics, Value as Setting};
 use faultline_studio::Studio;
+use faultline_studio::design::{Design, Item};
 use faultline_studio::status::Status;
 
 use crate::margin::{self, is_close_call};

@@ -1,9 +1,9 @@
 //! Reads and tests the designs in a run that is not the brief's own, such as one from the free
 //! studio.
 
-use faultline_design::Design;
 use faultline_run::{Run, with_overrides};
 use faultline_runtime::design::DESIGN;
+use faultline_studio::design::Design;
 use faultline_studio::{INFO, design_of};
 
 use crate::Brief;

@@ -3,13 +3,13 @@
 
 mod graph;
 
-use faultline_design::Kind;
-use faultline_design::settings::{Link, Site};
 use faultline_goals::checklist::When;
 use faultline_goals::expr::Expr;
 use faultline_runtime::ParamSpec;
 use faultline_runtime::design::DESIGN;
 use faultline_runtime::text::listed;
+use faultline_studio::design::Kind;
+use faultline_studio::design::settings::{Link, Site};
 
 use crate::Brief;
 use crate::blame::Concern;

@@ -8,9 +8,9 @@ mod physics;
 mod routes;
 mod shape;
 
-use faultline_design::{Design, Item, Kind, Part};
 use faultline_runtime::{ParamKind, ParamSpec, Value};
 use faultline_sim::Time;
+use faultline_studio::design::{Design, Item, Kind, Part};
 
 use crate::selector::{Selector, counterpart};
 use crate::terms::{Change, Terms};

@@ -13,12 +13,12 @@ mod impact;
 mod survey;
 mod timing;
 
-use faultline_design::{Design, Kind};
 use faultline_run::explore::{
     Counterexample, Exploration, ExploreRequest, Outcome, Promise, Trial,
 };
 use faultline_runtime::Lab;
 use faultline_sim::{FaultKind, Time};
+use faultline_studio::design::{Design, Kind};
 use faultline_studio::probe::{charges, misdirected_own_reads, unstored_writes};
 use faultline_studio::{Confirmed, INFO, Studio};
 

@@ -1,6 +1,6 @@
 //! Resolves a [selector](crate::terms) to parts or connections in a learner's design.
 
-use faultline_design::{Connection, Design, Item, Kind};
+use faultline_studio::design::{Connection, Design, Item, Kind};
 
 /// Some parts, named in a way that fits any design.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -1,11 +1,11 @@
 //! The test of one design: a state machine that makes its runs in slices, and stops at a failure.
 
-use faultline_design::Design;
 use faultline_goals::Mark;
 use faultline_run::Run;
 use faultline_runtime::Lab;
 use faultline_runtime::text::capitalised;
 use faultline_sim::{Span, Time};
+use faultline_studio::design::Design;
 
 use crate::attack::{Case, cases};
 use crate::blame::blame;

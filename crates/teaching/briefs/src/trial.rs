@@ -1,11 +1,11 @@
 //! One run of a test: its seed, its scenario and its faults.
 
-use faultline_design::Design;
 use faultline_run::{Run, TimedCommand};
 use faultline_runtime::Lab;
 use faultline_runtime::design::DESIGN;
 use faultline_runtime::text::listed;
 use faultline_sim::{Span, Time};
+use faultline_studio::design::Design;
 use faultline_studio::{INFO, Studio};
 
 use crate::Brief;

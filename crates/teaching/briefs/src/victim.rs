@@ -1,9 +1,9 @@
 //! The targets that a fault can have in a design, and the commands that inject and repair the
 //! fault.
 
-use faultline_design::{Design, Item};
 use faultline_run::TimedCommand;
 use faultline_sim::{Span, Time};
+use faultline_studio::design::{Design, Item};
 use faultline_studio::disruption::{Disruption, Target};
 
 use crate::Rules;

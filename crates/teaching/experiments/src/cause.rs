@@ -1,9 +1,9 @@
 //! Finds the change that the reader made between two runs, and describes it.
 
-use faultline_design::value::{time_text, value_text};
 use faultline_run::TimedCommand;
 use faultline_session::label;
 use faultline_sim::{Span, Time};
+use faultline_studio::design::value::{time_text, value_text};
 use faultline_systems::text::{PEOPLE, counted, grouped, listed};
 use faultline_systems::{Lab, ParamSpec, Value};
 

@@ -3,9 +3,9 @@
 
 use std::fmt;
 
-use faultline_design::value::{number_text, value_text};
 use faultline_session::early_end::metrics_and_end;
 use faultline_sim::{Span, Time};
+use faultline_studio::design::value::{number_text, value_text};
 use faultline_systems::panels::seconds;
 use faultline_systems::text::grouped;
 use faultline_systems::{Lab, MetricValue, Value};

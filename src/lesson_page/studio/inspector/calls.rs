@@ -1,9 +1,9 @@
 //! A service's downstream calls, and their order.
 
-use faultline_design::settings::Requests;
-use faultline_design::{Item, Kind};
 use faultline_page::studio::calls::{advice, are_ordered};
 use faultline_page::studio::{Edit, StudioMessage};
+use faultline_studio::design::settings::Requests;
+use faultline_studio::design::{Item, Kind};
 
 use super::{Props, choices};
 use crate::app::el::{El, button_of, el};

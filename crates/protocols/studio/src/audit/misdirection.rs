@@ -4,10 +4,10 @@
 //! It is counted separately, or a design whose reads never meet its writes would look perfectly
 //! consistent.
 
-use faultline_design::{Kind, settings};
 use faultline_sim::Time;
 
 use super::Audit;
+use crate::design::{Kind, settings};
 use crate::message::{Answer, Operation, Outcome, Request};
 use crate::plan::{Plan, Stores};
 use crate::status::Misdirection;

@@ -3,11 +3,11 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_design::Kind;
 use faultline_sim::{NodeId, Time, World};
 
 use super::{Audit, Obligation, Write};
 use crate::Machine;
+use crate::design::Kind;
 use crate::message::{Answer, Outcome, Request, RequestId};
 use crate::status::{AnomalyKind, StaleCause};
 use crate::table::Table;

@@ -6,9 +6,10 @@ use std::iter::once;
 use std::rc::Rc;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use faultline_design::{Design, DesignError, EXAMPLES, Parameter, example};
 use faultline_runtime::design::{self, CUSTOM, DESIGN, DesignParams};
 use faultline_runtime::{ParamError, ParamSpec, Value, Values};
+
+use crate::design::{Design, DesignError, EXAMPLES, Parameter, example};
 
 /// How many parsed designs are cached: enough for the panes, and for a few steps of undo.
 const PARSE_CACHE_SIZE: usize = 8;

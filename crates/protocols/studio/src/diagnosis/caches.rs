@@ -1,11 +1,11 @@
 //! Caches that are running, but do not answer in time.
 
-use faultline_design::Kind;
 use faultline_runtime::Scene;
 use faultline_sim::Span;
 
 use super::{MIN_FAILURE_SHARE, Timeouts, Unresponsive, traffic};
 use crate::Studio;
+use crate::design::Kind;
 use crate::moment::Moment;
 
 /// Calls to a cache that time out.

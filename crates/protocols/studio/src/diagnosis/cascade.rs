@@ -1,14 +1,14 @@
 //! Finds failures that cascade from a dependency to its callers, and the pools, bulkheads and
 //! breakers that contain them.
 
-use faultline_design::Kind;
-use faultline_design::settings::Excess;
 use faultline_runtime::Scene;
 use faultline_sim::Span;
 
 use super::trace::{self, share_of_calls};
 use super::{Hindrance, OverloadCause, Pool, Unresponsive, load, traffic};
 use crate::Studio;
+use crate::design::Kind;
+use crate::design::settings::Excess;
 use crate::moment::Moment;
 
 /// A caller that suffers because of a part behind it.

@@ -3,7 +3,6 @@
 //! This makes the same checks as the diagnosis in the same order, but gathers no evidence, so that
 //! the code first downloaded for a lesson can leave out the rest of the diagnosis.
 
-use faultline_design::Kind;
 use faultline_runtime::Scene;
 
 use super::traffic::{self, Origin};
@@ -11,6 +10,7 @@ use super::{
     HIGH_FAILURE_SHARE, Hindrance, MIN_FAILURE_SHARE, data, load, machines, queues, shards, trace,
 };
 use crate::Studio;
+use crate::design::Kind;
 use crate::moment::Moment;
 
 /// The same as [`Diagnosis::culprit`](super::Diagnosis::culprit).

@@ -1,10 +1,10 @@
 //! Findings about the data: lost writes, duplicate payments and stale reads.
 
-use faultline_design::Kind;
 use faultline_runtime::Scene;
 use faultline_sim::Span;
 
 use crate::Studio;
+use crate::design::Kind;
 use crate::message::RequestId;
 use crate::moment::Moment;
 use crate::status::{Anomaly, AnomalyKind, StaleCause};

@@ -1,11 +1,11 @@
 //! How the clients are faring, and which part is nearest its limit.
 
-use faultline_design::{Kind, settings};
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Time};
 
 use super::data::stale_causes;
 use crate::Studio;
+use crate::design::{Kind, settings};
 use crate::message::Request;
 use crate::moment::Moment;
 use crate::status::{Role, Second, StaleCause, Totals};

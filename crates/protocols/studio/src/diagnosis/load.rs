@@ -1,9 +1,9 @@
 //! Bottlenecks and their causes.
 
-use faultline_design::{Kind, settings};
 use faultline_sim::{NodeId, Span};
 
 use super::{Unresponsive, shards};
+use crate::design::{Kind, settings};
 use crate::moment::Moment;
 
 /// Retries are a storm once they are this share of the attempts on a connection.

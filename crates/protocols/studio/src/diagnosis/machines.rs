@@ -1,11 +1,11 @@
 //! Machines that have crashed, are paused or are cut off, and what still works without them.
 
-use faultline_design::{Kind, settings};
 use faultline_runtime::Scene;
 use faultline_sim::NodeId;
 
 use super::{Condition, Finding, Unresponsive, shards};
 use crate::Studio;
+use crate::design::{Kind, settings};
 use crate::moment::{Moment, is_in_use, is_primary};
 use crate::status::{MachineStatus, Role};
 

@@ -1,12 +1,12 @@
 //! Writes that wait in a queue, and what holds them up.
 
-use faultline_design::{Kind, settings};
 use faultline_runtime::Scene;
 use faultline_sim::Span;
 
 use super::shards::shard_of;
 use super::{Pool, Unresponsive};
 use crate::Studio;
+use crate::design::{Kind, settings};
 use crate::message::Request;
 use crate::moment::{Moment, NEAR_LIMIT};
 

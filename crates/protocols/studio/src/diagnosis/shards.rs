@@ -1,6 +1,5 @@
 //! A database that cannot confirm writes: why, and how far the harm has spread.
 
-use faultline_design::{Kind, settings};
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Span, Status as State};
 
@@ -9,6 +8,7 @@ use super::health::overdue_requests;
 use super::machines::replicas_cut_off_from;
 use super::queues::{self, Blockage};
 use crate::Studio;
+use crate::design::{Kind, settings};
 use crate::message::Operation;
 use crate::moment::{Moment, is_primary};
 use crate::status::Role;

@@ -1,13 +1,13 @@
 //! Finds the connection on which a caller's calls fail or pile up, and follows it downstream to the
 //! part that is the root cause.
 
-use faultline_design::Kind;
-use faultline_design::settings::{Algorithm, Limiter};
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Span};
 
 use super::{MIN_FAILURE_SHARE, Pool, load, traffic};
 use crate::Studio;
+use crate::design::Kind;
+use crate::design::settings::{Algorithm, Limiter};
 use crate::moment::{Moment, NEAR_LIMIT};
 use crate::status::ConnectionStatus;
 

@@ -1,6 +1,5 @@
 //! Requests that fail or wait although no part is down or overloaded.
 
-use faultline_design::{Kind, settings};
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Span};
 
@@ -8,6 +7,7 @@ use super::faults::longest_delay;
 use super::health::overdue_requests;
 use super::{Cascade, Finding, HIGH_FAILURE_SHARE, MIN_FAILURE_SHARE, Pool, Symptom, trace};
 use crate::Studio;
+use crate::design::{Kind, settings};
 use crate::moment::Moment;
 
 /// A rate limiter or a circuit breaker that rejects requests.

@@ -1,11 +1,11 @@
 //! Describes lost writes, duplicate payments and stale reads.
 
-use faultline_design::Kind;
 use faultline_runtime::text::{counted, grouped, listed};
 
 use super::health::failures_so_far;
 use super::words::{after, capitalised};
 use super::{Draft, Names, Topic};
+use crate::design::Kind;
 use crate::diagnosis::{Diagnosis, Finding, Health, Loss, Orphans, Traffic};
 use crate::follow::moment as time;
 use crate::status::{Anomaly, AnomalyKind, LossCause, Misdirection, StaleCause};

@@ -1,11 +1,11 @@
 //! Describes machines that cannot answer, and the faults that a finding does not account for.
 
-use faultline_design::zone_letter;
 use faultline_runtime::text::{capitalised, counted, listed};
 
 use super::health::{busiest, failures_so_far};
 use super::words::{is_numbered, rounded};
 use super::{Draft, Names, Topic};
+use crate::design::zone_letter;
 use crate::diagnosis::{
     ActiveFault, CacheDown, Condition, DeadInstance, Health, Impact, Outage, Routing, Survival,
     Traffic, Workaround,

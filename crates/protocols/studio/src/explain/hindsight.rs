@@ -1,9 +1,8 @@
 //! Describes a finding as a clause in the past tense, for a brief's verdict or a followed request.
 //! The clause never names the remedy, which a brief leaves to the learner.
 
-use faultline_design::Design;
-
 use super::{Names, data};
+use crate::design::Design;
 use crate::diagnosis::{
     Cascade, Finding, Guard, Hindrance, Impact, OtherShards, OverloadCause, Primary, RootProblem,
     Rule, Symptom, Unavailable,

@@ -1,10 +1,10 @@
 //! Describes a run that has reached its memory limit.
 
-use faultline_design::Design;
 use faultline_sim::Time;
 
 use super::words::duration;
 use super::{Draft, Names, Topic};
+use crate::design::Design;
 use crate::status::{Exhaustion, MemoryUse};
 
 /// Why the run ended, as a clause.

@@ -1,11 +1,11 @@
 //! The names of a design's parts and machines, for use in sentences.
 
-use faultline_design::settings::Waiting;
-use faultline_design::{Design, Kind, zone_letter};
 use faultline_runtime::text::{capitalised, listed};
 use faultline_sim::NodeId;
 
 use super::words;
+use crate::design::settings::Waiting;
+use crate::design::{Design, Kind, zone_letter};
 use crate::diagnosis::{Condition, Unresponsive};
 use crate::status::ZoneState;
 

@@ -1,9 +1,10 @@
 //! Formats names and figures for sentences. Figures are rounded, so that they are quick to read and
 //! seldom change.
 
-use faultline_design::{Design, Kind, Part};
 use faultline_runtime::text::grouped;
 use faultline_sim::Span;
+
+use crate::design::{Design, Kind, Part};
 
 /// A part within a sentence: "Shop", or "the queue" if it is the only one and has no other name.
 pub fn part_name(design: &Design, part: usize) -> String {

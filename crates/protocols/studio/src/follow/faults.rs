@@ -1,12 +1,12 @@
 //! The faults that were injected into a run.
 
-use faultline_design::Design;
 use faultline_runtime::Lab;
 use faultline_runtime::commands::{Names, Words, read_fault};
 use faultline_sim::{Fault, NodeId, Time};
 
 use super::trail::{Loss, Packet};
 use crate::Studio;
+use crate::design::Design;
 use crate::disruption::Disruption;
 
 /// The faults that took effect, in order, and the disruptions that some of them were part of.

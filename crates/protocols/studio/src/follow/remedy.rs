@@ -1,13 +1,13 @@
 //! Suggests the setting that would prevent an anomaly or a failed request, and says what that
 //! setting costs.
 
-use faultline_design::Kind;
-use faultline_design::settings::{self, Replication};
 use faultline_runtime::text::listed;
 use faultline_sim::Span;
 
 use super::trail::{Trail, Visit};
 use crate::Studio;
+use crate::design::Kind;
+use crate::design::settings::{self, Replication};
 use crate::diagnosis::{Cascade, Finding, Symptom};
 use crate::explain::part_name;
 use crate::message::{Failure, Outcome};

@@ -4,7 +4,6 @@
 use std::future::poll_fn;
 use std::task::Poll;
 
-use faultline_design::Kind;
 use faultline_runtime::commands::Names;
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{MessageId, NodeId, Span, Time};
@@ -14,6 +13,7 @@ use super::faults::Faults;
 use super::trail::Trail;
 use super::{Category, cases};
 use crate::Studio;
+use crate::design::Kind;
 use crate::event::Event;
 use crate::message::{Request, RequestId};
 use crate::status::Anomaly;

@@ -4,12 +4,12 @@
 mod gathered;
 mod packets;
 
-use faultline_design::Kind;
 use faultline_runtime::Scene;
 use faultline_sim::{MessageId, NodeId, Span, Time};
 
 use super::replay::Replay;
 use crate::Studio;
+use crate::design::Kind;
 use crate::event::Event;
 use crate::message::{Answer, Failure, Outcome, Request, RequestId};
 use crate::plan::Plan;

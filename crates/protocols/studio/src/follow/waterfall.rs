@@ -2,7 +2,6 @@
 
 mod calls;
 
-use faultline_design::{Kind, settings};
 use faultline_sim::{Fault, MessageId, NodeId, Span, Time};
 
 use super::delays::Delays;
@@ -10,6 +9,7 @@ use super::faults::Faults;
 use super::replay::Replay;
 use super::trail::{Attempt, Loss, Trail, Visit};
 use super::{Phase, Segment, Waterfall, words};
+use crate::design::{Kind, settings};
 use crate::explain::words::is_numbered;
 use crate::message::{Failure, Outcome};
 

@@ -1,6 +1,5 @@
 //! Formats the times, outcomes and faults in a followed request's report.
 
-use faultline_design::Kind;
 use faultline_runtime::Scene;
 use faultline_runtime::commands::{Names, Words, fault_text, read_fault};
 use faultline_runtime::text::listed;
@@ -9,6 +8,7 @@ use faultline_sim::{Fault, NodeId, Span, Time};
 use super::Category;
 use super::trail::{Loss, Trail};
 use crate::Studio;
+use crate::design::Kind;
 use crate::diagnosis::Finding;
 use crate::disruption::{Disruption, describe_speed};
 pub(super) use crate::explain::words::capitalised;

@@ -2,8 +2,6 @@
 
 use std::collections::VecDeque;
 
-use faultline_design::Kind;
-use faultline_design::settings::Link;
 use faultline_load::backoff::Backoff;
 use faultline_load::breaker::circuit_breaker::Permit;
 use faultline_sim::{NodeId, Span, Time};
@@ -12,6 +10,8 @@ use super::directory::Directory;
 use super::guards::Guard;
 use super::primaries::KnownPrimary;
 use super::{Context, Machine, Timer};
+use crate::design::Kind;
+use crate::design::settings::Link;
 use crate::event::Event;
 use crate::message::{Answer, Failure, Message, Outcome, Request, RequestId};
 use crate::parts::Leg;

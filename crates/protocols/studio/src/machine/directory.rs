@@ -1,9 +1,9 @@
 //! How a caller spreads its calls over the machines that service discovery has listed.
 
-use faultline_design::{Design, Kind};
 use faultline_sim::NodeId;
 
 use super::{Call, Context, Machine};
+use crate::design::{Design, Kind};
 
 /// A set of a part's machines, with a bit for each.
 #[derive(Clone, Copy, PartialEq)]

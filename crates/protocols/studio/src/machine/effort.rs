@@ -1,9 +1,10 @@
 //! How long a request's work takes.
 
-use faultline_design::settings::Distribution;
 use faultline_runtime::Values;
 use faultline_runtime::traffic::Demand;
 use faultline_sim::{Span, Stream};
+
+use crate::design::settings::Distribution;
 
 /// The distribution of a request's work: the usual time, and a share of requests that take much
 /// longer.

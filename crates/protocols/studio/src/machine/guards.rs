@@ -5,12 +5,12 @@
 
 use std::collections::VecDeque;
 
-use faultline_design::Kind;
-use faultline_design::settings::{Excess, Link};
 use faultline_load::breaker::circuit_breaker::{CircuitBreaker, Permit, Rules, State};
 use faultline_sim::{NodeId, Span, TimerId};
 
 use super::{Call, Context, Timer};
+use crate::design::Kind;
+use crate::design::settings::{Excess, Link};
 use crate::event::{Event, Notice};
 use crate::message::{Answer, Failure};
 use crate::parts::Behaviour;

@@ -6,10 +6,10 @@
 
 use std::collections::{VecDeque, vec_deque};
 
-use faultline_design::settings::{Arrivals, Clients};
 use faultline_runtime::traffic::Latencies;
 use faultline_sim::{Span, Time};
 
+use crate::design::settings::{Arrivals, Clients};
 use crate::message::Request;
 use crate::status::Outcomes;
 

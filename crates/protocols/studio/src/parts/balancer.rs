@@ -1,11 +1,11 @@
 //! A load balancer with health checks.
 
-use faultline_design::settings;
 use faultline_load::service::policy::{Picker, Worker};
 use faultline_runtime::NodeState;
 use faultline_sim::NodeId;
 
 use super::Behaviour;
+use crate::design::settings;
 use crate::event::Notice;
 use crate::machine::{Call, Context, Members, Signal, Timer};
 use crate::message::{Failure, Message};

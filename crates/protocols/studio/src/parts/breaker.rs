@@ -1,10 +1,10 @@
 //! A circuit breaker. A call counts as one failure once its retries are used up.
 
-use faultline_design::settings;
 use faultline_load::breaker::circuit_breaker::{CircuitBreaker, Rules, State};
 use faultline_runtime::NodeState;
 
 use super::Behaviour;
+use crate::design::settings;
 use crate::event::Notice;
 use crate::machine::{Call, Context, Memo, Task};
 use crate::message::{Answer, Failure};

@@ -2,11 +2,11 @@
 
 mod lru;
 
-use faultline_design::settings;
 use faultline_runtime::NodeState;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::Behaviour;
+use crate::design::settings;
 use crate::event::{Event, Notice};
 use crate::machine::{Context, Task, Timer};
 use crate::message::{Message, Outcome, Request, Value};

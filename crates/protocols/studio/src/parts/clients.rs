@@ -5,12 +5,12 @@
 
 mod workload;
 
-use faultline_design::Kind;
-use faultline_design::settings::{self, Arrivals};
 use faultline_runtime::NodeState;
 use faultline_sim::Stream;
 
 use super::Behaviour;
+use crate::design::Kind;
+use crate::design::settings::{self, Arrivals};
 use crate::event::Event;
 use crate::machine::{Call, Context, Memo, Task, Timer};
 use crate::message::{Answer, Operation, Request, RequestId};

@@ -8,12 +8,12 @@ mod migration;
 mod replication;
 mod store;
 
-use faultline_design::settings::{self, Replication};
 use faultline_runtime::NodeState;
 use faultline_runtime::traffic::Demand;
 use faultline_sim::{NodeId, Span};
 
 use super::Behaviour;
+use crate::design::settings::{self, Replication};
 use crate::event::{Event, Notice};
 use crate::machine::{Context, Export, Task, Timer, Work, Workers};
 use crate::message::{Change, Failure, Message, Outcome, Record, Value};

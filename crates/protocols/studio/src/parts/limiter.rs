@@ -1,10 +1,10 @@
 //! A rate limiter.
 
-use faultline_design::{Kind, settings};
 use faultline_load::rate_limit::limiter::{Decision, Gate, Quota};
 use faultline_sim::Span;
 
 use super::Behaviour;
+use crate::design::{Kind, settings};
 use crate::machine::{Context, Memo, Task};
 use crate::message::Failure;
 use crate::plan::Plan;

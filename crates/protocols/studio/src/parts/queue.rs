@@ -7,10 +7,10 @@ mod mirror;
 
 use std::collections::VecDeque;
 
-use faultline_design::settings;
 use faultline_sim::{NodeId, Span, TimerId};
 
 use super::Behaviour;
+use crate::design::settings;
 use crate::event::{Event, Notice};
 use crate::machine::{Call, Context, Members, Memo, Signal, Task, Timer};
 use crate::message::{Answer, Failure, Message, Request};

@@ -3,9 +3,8 @@
 mod caching;
 mod jobs;
 
-use faultline_design::settings::{self, Calls, Waiting};
-
 use super::Behaviour;
+use crate::design::settings::{self, Calls, Waiting};
 use crate::machine::{Call, Context, Effort, Task, Timer, Work, Workers};
 use crate::message::{Answer, Outcome};
 use crate::plan::{Plan, Step};

@@ -1,6 +1,5 @@
 //! Draws a part's card: its name, one live figure, a bar for each machine, and its queue.
 
-use faultline_design::{Kind, settings};
 use faultline_sim::Status as State;
 use faultline_view::Tone;
 use faultline_view::display::{Anchor, Bounds, Dash, Paint, Rect, Stroke, TargetKind};
@@ -8,6 +7,7 @@ use faultline_view::mechanism::Badge;
 
 use super::layout::{Card, Detail, Form};
 use super::{Painter, TRAFFIC_TONE, WAITING_TONE, WARNING_TONE, figures, title};
+use crate::design::{Kind, settings};
 use crate::moment::{Moment, NEAR_LIMIT};
 use crate::status::{Load, MachineStatus, Role};
 

@@ -1,13 +1,13 @@
 //! Draws the connections. The width of each line shows its traffic, and coloured stripes along its
 //! middle (its cores) show the shares of attempts that fail or are retries.
 
-use faultline_design::Kind;
 use faultline_view::Tone;
 use faultline_view::display::{Bounds, Dash, Paint, Point, Rect, Stroke, TargetKind};
 use faultline_view::mechanism::Badge;
 
 use super::layout::Route;
 use super::{Painter, TRAFFIC_TONE, WAITING_TONE, WARNING_TONE, connection_mark, labels, workers};
+use crate::design::Kind;
 use crate::moment::Moment;
 
 /// A smaller share of errors or retries is not shown.

@@ -1,7 +1,5 @@
 //! Chooses the live figure on each card, such as "84% busy", and the caption of each machine.
 
-use faultline_design::settings::{self, Placement, Policy, Replication};
-use faultline_design::{Kind, zone_letter};
 use faultline_runtime::text::{counted, grouped};
 use faultline_sim::{Span, Status as State};
 use faultline_view::Tone;
@@ -11,6 +9,8 @@ use super::cards::in_service;
 use super::connections::MIN_VISIBLE_SHARE;
 use super::layout::Detail;
 use super::{WAITING_TONE, WARNING_TONE};
+use crate::design::settings::{self, Placement, Policy, Replication};
+use crate::design::{Kind, zone_letter};
 use crate::explain::words::{duration, percent, rounded};
 use crate::moment::{Moment, NEAR_LIMIT, is_primary};
 use crate::status::{AnomalyKind, LossCause, MachineStatus, Role};

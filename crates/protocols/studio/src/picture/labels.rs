@@ -1,7 +1,5 @@
 //! Draws the labels beside a connection, which give its purpose and its problems.
 
-use faultline_design::Kind;
-use faultline_design::settings::{self, Excess, Link, Requests};
 use faultline_view::Tone;
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::TextStyle;
@@ -9,6 +7,8 @@ use faultline_view::mechanism::TextStyle;
 use super::connections::{MIN_VISIBLE_SHARE, error_and_retry_shares};
 use super::layout::Route;
 use super::{Painter, WARNING_TONE};
+use crate::design::Kind;
+use crate::design::settings::{self, Excess, Link, Requests};
 use crate::explain::words::{percent, rounded};
 use crate::moment::Moment;
 use crate::status::Role;

@@ -16,8 +16,9 @@ mod plan;
 mod route;
 mod tiers;
 
-use faultline_design::Design;
 use faultline_view::display::{Point, Rect, Size};
+
+use crate::design::Design;
 
 pub(super) use card::{Card, Detail, Form, TextSizes};
 use plan::Plan;

@@ -1,6 +1,5 @@
 //! Charts of the results over time: throughput, latency, instances, the backlog and anomalies.
 
-use faultline_design::{Kind, Part, zone_letter};
 use faultline_runtime::commands::Words;
 use faultline_runtime::text::shortened;
 use faultline_runtime::{Lab, Scene, SharedVec};
@@ -12,6 +11,7 @@ use faultline_view::picture::{Block, Picture, chart, column, either, figure, row
 
 use super::{TRAFFIC_TONE, WARNING_TONE};
 use crate::Studio;
+use crate::design::{Kind, Part, zone_letter};
 use crate::disruption::{Disruption, Target};
 use crate::status::{Second, Status};
 

@@ -2,7 +2,6 @@
 //! active there. A safeguard prevents problems, so nothing else in the picture would show it. A
 //! provider's orphaned charges get a note for the same reason: nothing else shows them.
 
-use faultline_design::Kind;
 use faultline_runtime::text::{counted, grouped, noun_for};
 use faultline_view::Tone;
 use faultline_view::display::{Bounds, Rect};
@@ -10,6 +9,7 @@ use faultline_view::display::{Bounds, Rect};
 use super::Painter;
 use super::cards::in_service;
 use super::labels::extent;
+use crate::design::Kind;
 use crate::moment::Moment;
 
 /// The name of each safeguard that is at work at a part, and what it is doing.

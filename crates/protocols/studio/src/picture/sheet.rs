@@ -3,8 +3,6 @@
 mod column;
 mod settings;
 
-use faultline_design::Design;
-use faultline_design::value::time_text;
 use faultline_runtime::Lab;
 use faultline_sim::{Span, Time};
 use faultline_view::Tone;
@@ -14,6 +12,8 @@ use faultline_view::svg::{self, Description};
 use faultline_view::theme::Theme;
 
 use super::{charts, layout, tags};
+use crate::design::Design;
+use crate::design::value::time_text;
 use crate::explain::explain;
 use crate::follow::command_sentence;
 use crate::{Studio, results};

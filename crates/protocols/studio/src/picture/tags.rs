@@ -3,12 +3,12 @@
 //! A label beside a line needs space, and can be mistaken for a neighbouring line's. A tag is drawn
 //! on the line itself.
 
-use faultline_design::settings::{Link, Requests};
 use faultline_view::Tone;
 use faultline_view::display::{Rect, Stroke};
 
 use super::Painter;
 use super::layout::Route;
+use crate::design::settings::{Link, Requests};
 
 /// The key to the tags, for a picture that must stand alone.
 pub(super) const KEY: &str = "On a connection, ? and a hollow arrowhead mark an optional call, \

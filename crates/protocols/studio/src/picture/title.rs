@@ -1,8 +1,9 @@
 //! The name on a part's card, which can be any text.
 
-use faultline_design::{Kind, Part};
 use faultline_view::display::{Family, Weight};
 use faultline_view::measure;
+
+use crate::design::{Kind, Part};
 
 /// "Database A", or "Shop × 3" while it has three machines.
 pub fn of(part: &Part, machines: u32) -> String {

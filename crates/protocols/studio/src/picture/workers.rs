@@ -1,7 +1,5 @@
 //! Draws the workers of a service that holds them during its calls, as working, waiting or free.
 
-use faultline_design::settings::Waiting;
-use faultline_design::{Design, Kind};
 use faultline_runtime::text::{counted, listed};
 use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
@@ -9,6 +7,8 @@ use faultline_view::display::{Paint, Point, Rect, Stroke};
 use super::labels::barrier;
 use super::layout::Card;
 use super::{Painter, TRAFFIC_TONE, WAITING_TONE, title};
+use crate::design::settings::Waiting;
+use crate::design::{Design, Kind};
 use crate::moment::Moment;
 use crate::status::{Load, MachineStatus};
 

@@ -1,6 +1,5 @@
 //! The letters of the machines' zones, and the key that explains them.
 
-use faultline_design::zone_letter;
 use faultline_runtime::text::listed;
 use faultline_view::Tone;
 use faultline_view::display::{Paint, Rect};
@@ -8,6 +7,7 @@ use faultline_view::display::{Paint, Rect};
 use super::Painter;
 use super::cards::in_service;
 use super::layout::Card;
+use crate::design::zone_letter;
 use crate::moment::Moment;
 use crate::status::ZoneState;
 

@@ -1,9 +1,9 @@
 //! The network between a design's machines.
 
-use faultline_design::Kind;
 use faultline_sim::{Latency, Link, Network, NodeId, Span};
 
 use super::Plan;
+use crate::design::Kind;
 
 /// The latency between a queue's machines within a zone.
 const MIRROR_LATENCY: Span = Span::from_millis(1);

@@ -2,9 +2,10 @@
 
 use std::cell::Cell;
 
-use faultline_design::settings;
 use faultline_replication::sharding::hashing::{Hash, Placer, Strategy};
 use faultline_sim::Time;
+
+use crate::design::settings;
 
 /// How many keys have their owners cached. These are the lowest keys, which are the most popular.
 const CACHED_KEYS: usize = 1 << 14;

@@ -1,8 +1,7 @@
 //! Where each part sends a read, a write and a payment.
 
-use faultline_design::Kind;
-
 use super::{Plan, Stores};
+use crate::design::Kind;
 use crate::message::Operation;
 
 /// The onward route of one kind of request from one part.

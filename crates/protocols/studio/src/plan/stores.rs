@@ -1,9 +1,9 @@
 //! The stores: the places where a write can end up, each of which is audited separately.
 
-use faultline_design::{Design, Kind, settings};
 use faultline_sim::Time;
 
 use super::{PartPlan, Placement};
+use crate::design::{Design, Kind, settings};
 
 /// A store: a database, a router with its shards, or an outside service. A queue also counts as
 /// one, for the messages that its consumers store nowhere.
@@ -17,7 +17,7 @@ pub(crate) struct StorePlan {
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(crate) struct Stores(u64);
 
-const _: () = assert!(faultline_design::limits::PARTS_MAX <= u64::BITS as usize);
+const _: () = assert!(crate::design::limits::PARTS_MAX <= u64::BITS as usize);
 
 impl Stores {
     pub fn of(store: Option<u8>) -> Self {

@@ -3,13 +3,13 @@
 //! The formula and the tolerance are those of Kubernetes' horizontal pod autoscaler. Utilisation
 //! cannot exceed 100%, so a large surge takes several rounds, each with its own start-up delay.
 
-use faultline_design::Kind;
-use faultline_design::settings::{Service, Signal};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::counted;
 use faultline_sim::{NodeId, Span, Time, World};
 
 use crate::Machine;
+use crate::design::Kind;
+use crate::design::settings::{Service, Signal};
 use crate::meters::Meters;
 use crate::plan::Plan;
 use crate::status::{Scaling, ScalingChange};

@@ -5,11 +5,11 @@
 
 use std::collections::VecDeque;
 
-use faultline_design::Kind;
 use faultline_sim::{NodeId, Span, Time, World};
 
 use super::{Autoscaler, Instance};
 use crate::Machine;
+use crate::design::Kind;
 use crate::machine::{Members, Signal};
 use crate::plan::Plan;
 

@@ -1,12 +1,12 @@
 //! Builds a [`Status`] from the meters, the audit and the machines.
 
-use faultline_design::Kind;
 use faultline_load::breaker::circuit_breaker::State;
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Span};
 
 use super::{Load, MachineStatus, Outcomes, PartStatus, Role, Status, Totals, ZoneState, platform};
 use crate::Studio;
+use crate::design::Kind;
 use crate::machine::{add_usage, awaited};
 use crate::message::Change;
 use crate::meters::{Counts, Meters};

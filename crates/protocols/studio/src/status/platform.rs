@@ -1,10 +1,10 @@
 //! The status of zones, autoscalers and unflushed writes.
 
-use faultline_design::Kind;
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Time};
 
 use crate::Studio;
+use crate::design::Kind;
 use crate::message::{LogEntry, RequestId};
 use crate::meters::Meters;
 use crate::plan::Plan;

@@ -1,10 +1,10 @@
 //! The studio's metrics.
 
-use faultline_design::{Kind, zone_letter};
 use faultline_runtime::{MetricSpec, Metrics, Scene, metrics};
 use faultline_sim::{NodeId, Span};
 
 use super::Studio;
+use crate::design::{Kind, zone_letter};
 use crate::meters::{Counts, Group, Timeliness};
 use crate::platform::Autoscaler;
 use crate::status::{Second, backlog, lag, moving, services_in, unflushed};

@@ -2,10 +2,10 @@
 //! its file format. The parts look up the lessons' implementations by those names, so the two lists
 //! must agree.
 
-use faultline_design::Kind;
 use faultline_load::rate_limit::limiter::Algorithm;
 use faultline_load::service::policy::Policy;
 use faultline_runtime::FromValue;
+use faultline_studio::design::Kind;
 
 fn assert_implemented<T: FromValue>(kind: Kind, setting: &str) {
     let spec = kind

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use faultline_design::Kind;
 use faultline_runtime::testing::{seek, troubles};
 use faultline_sim::{Span, Time};
+use faultline_studio::design::Kind;
 use faultline_studio::diagnosis::{Diagnosis, Traffic};
 use faultline_studio::event::Event;
 use faultline_studio::explain::explain;

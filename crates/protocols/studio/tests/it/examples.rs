@@ -1,9 +1,9 @@
 //! Each example does what its note says.
 
-use faultline_design::{EXAMPLES, Kind, example};
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{number, play, replay, run, seek};
 use faultline_studio::Studio;
+use faultline_studio::design::{EXAMPLES, Kind, example};
 use faultline_testing::seeds;
 
 const AVAILABLE: &str = "availability_percent";

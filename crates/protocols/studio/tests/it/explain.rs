@@ -1,9 +1,9 @@
 //! Tests that the sentence that explains a run names the cause, is true, and can be read during
 //! playback.
 
-use faultline_design::{Item, Kind};
 use faultline_runtime::testing::{number, seek, troubles};
 use faultline_studio::Studio;
+use faultline_studio::design::{Item, Kind};
 use faultline_studio::explain::{Topic, explain};
 use faultline_studio::follow::{Category, Subject};
 use faultline_studio::status::Status;

@@ -12,7 +12,7 @@ mod manual;
 mod record;
 mod writes;
 
-use faultline_design::Design;
+use faultline_studio::design::Design;
 use faultline_testing::seeds;
 
 use crate::parts::file;

@@ -4,6 +4,7 @@
 
 mod audit;
 mod choices;
+mod design;
 mod diagnosis;
 mod examples;
 mod explain;

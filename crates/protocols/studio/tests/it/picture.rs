@@ -6,10 +6,10 @@ mod sheet;
 mod signs;
 mod tags;
 
-use faultline_design::{Design, EXAMPLES, Item, Kind, example};
 use faultline_runtime::{Lab, testing::seek};
 use faultline_sim::{Purpose, Stream};
 use faultline_studio::INFO;
+use faultline_studio::design::{Design, EXAMPLES, Item, Kind, example};
 use faultline_studio::picture::{Layout, Trend, charts, needed, part_mark};
 use faultline_view::display::{
     Bounds, Dash, DisplayList, Geometry, Rect, Size, Stroke, TargetKind,

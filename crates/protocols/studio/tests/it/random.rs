@@ -1,11 +1,11 @@
 //! Designs made by random edits, under random faults: nothing panics, and the audit reports no
 //! anomaly that the design rules out.
 
-use faultline_design::{Design, EXAMPLES, Kind};
 use faultline_runtime::testing::{number, numbers, replay, run, seek, troubles};
 use faultline_runtime::{Lab, ParamKind};
 use faultline_sim::{Purpose, Stream, Time};
 use faultline_studio::Studio;
+use faultline_studio::design::{Design, EXAMPLES, Kind};
 use faultline_studio::explain::explain;
 use faultline_testing::seeds;
 

@@ -82,7 +82,7 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
 const CRATES: [&str; 28] = [
     "checkers/input",
     "protocols/consensus",
-    "protocols/design",
+    "protocols/studio/src/design",
     "protocols/load",
     "protocols/programmable",
     "protocols/replication",

@@ -1,12 +1,12 @@
 //! Explains broken promises about calls to dependencies: calls that were skipped or repeated, and
 //! charges for payments that failed.
 
-use faultline_design::value::number_text;
 use faultline_goals::expr::Expr;
 use faultline_runtime::text::{counted, grouped};
 use faultline_runtime::{Lab, Value};
 use faultline_sim::Time;
 use faultline_studio::Studio;
+use faultline_studio::design::value::number_text;
 use faultline_studio::diagnosis::{Diagnosis, Finding};
 use faultline_studio::explain::part_name;
 use faultline_studio::follow::Subject;

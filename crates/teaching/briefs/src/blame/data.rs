@@ -1,11 +1,11 @@
 //! Explains broken promises about the data, using the anomalies (such as lost writes and stale
 //! reads) that the run's audit has recorded.
 
-use faultline_design::Kind;
 use faultline_runtime::Lab;
 use faultline_runtime::text::counted;
 use faultline_sim::{NodeId, Span, Time};
 use faultline_studio::Studio;
+use faultline_studio::design::Kind;
 use faultline_studio::explain::{cause_of, part_name};
 use faultline_studio::follow::{Subject, duration};
 use faultline_studio::probe::oldest_queued;

@@ -3,13 +3,13 @@
 
 use std::ops::Range;
 
-use faultline_design::value::number_text;
-use faultline_design::{Design, Kind};
 use faultline_goals::expr::{Expr, Function};
 use faultline_runtime::text::counted;
 use faultline_runtime::{Lab, Value};
 use faultline_sim::Time;
 use faultline_studio::Studio;
+use faultline_studio::design::value::number_text;
+use faultline_studio::design::{Design, Kind};
 use faultline_studio::diagnosis::{
     AutoscalerState, Cascade, Diagnosis, Finding, Health, Hindrance, RootProblem, Symptom, Tail,
 };

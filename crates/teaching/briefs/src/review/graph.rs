@@ -1,8 +1,8 @@
 //! Finds the mistakes and loopholes in a brief's terms that involve dependencies, providers and
 //! zones.
 
-use faultline_design::{Item, Kind};
 use faultline_sim::{Span, Time};
+use faultline_studio::design::{Item, Kind};
 
 use super::{Check, require};
 use crate::Brief;

@@ -1,6 +1,6 @@
 //! Reads a design that was made outside the brief, and so may omit settings that the brief fixes.
 
-use faultline_design::{Design, DesignError};
+use faultline_studio::design::{Design, DesignError};
 
 use super::{Rules, admits};
 

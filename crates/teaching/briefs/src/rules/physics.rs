@@ -4,9 +4,9 @@
 //! These settings depend only on the design's shape, so it does not matter how the learner arrived
 //! at that shape.
 
-use faultline_design::settings::Link;
-use faultline_design::{Design, Item, Kind};
 use faultline_runtime::{Value, Values};
+use faultline_studio::design::settings::Link;
+use faultline_studio::design::{Design, Item, Kind};
 
 use super::{Rules, admits};
 use crate::selector::{is_hop, shared_behind};

@@ -1,6 +1,6 @@
 //! Checks that requests still pass through the parts that the starter design sends them through.
 
-use faultline_design::{Design, Kind};
+use faultline_studio::design::{Design, Kind};
 
 use super::{Rules, part_name};
 use crate::selector::counterpart;

@@ -1,8 +1,8 @@
 //! Rules on a design's shape. If the starter is a chain, the design must be one too; if the starter
 //! has dependencies, the design must keep them.
 
-use faultline_design::settings::Calls;
-use faultline_design::{Design, Kind};
+use faultline_studio::design::settings::Calls;
+use faultline_studio::design::{Design, Kind};
 
 use super::{Rules, part_name};
 use crate::selector::shared_behind;

@@ -2,10 +2,12 @@
 
 use std::cmp::Reverse;
 
-use faultline_design::settings::{self, Algorithm, Calls, Excess, Replication, Requests, Traffic};
-use faultline_design::{Connection, Design, Kind, Part};
 use faultline_runtime::Metrics;
 use faultline_sim::{Span, Time};
+use faultline_studio::design::settings::{
+    self, Algorithm, Calls, Excess, Replication, Requests, Traffic,
+};
+use faultline_studio::design::{Connection, Design, Kind, Part};
 
 use crate::attack::MID_MIGRATION_DELAY;
 use crate::measure::number;

@@ -4,12 +4,12 @@
 //! other run. The outcome of the requests is reported too, because such faults usually harm
 //! availability.
 
-use faultline_design::{Design, Kind};
 use faultline_run::RecordingRequest;
 use faultline_run::explore::Counterexample;
 use faultline_runtime::text::{counted, grouped};
 use faultline_runtime::{Lab, PropertyState};
 use faultline_sim::{Span, Time};
+use faultline_studio::design::{Design, Kind};
 use faultline_studio::disruption::{Disruption, Target};
 use faultline_studio::probe::{client_trusts_unflushed, confirms_unflushed, is_charging};
 use faultline_studio::status::{Outcomes, Status};

@@ -1,10 +1,10 @@
 //! Finds when each autoscaled service has the fewest instances, and so can least afford to lose a
 //! zone. A *fleet* is a service's instances at one moment.
 
-use faultline_design::settings::Service;
-use faultline_design::{Design, Kind};
 use faultline_runtime::Lab;
 use faultline_sim::{Span, Time};
+use faultline_studio::design::settings::Service;
+use faultline_studio::design::{Design, Kind};
 use faultline_studio::status::{Role, Scaling, Status};
 
 use super::delays::scheduled;

@@ -5,9 +5,9 @@
 
 use std::ops::RangeInclusive;
 
-use faultline_design::{Design, Kind};
 use faultline_runtime::Lab;
 use faultline_sim::{Fault, FaultKind, LinkChange, NodeId, Span, Time};
+use faultline_studio::design::{Design, Kind};
 use faultline_studio::disruption::Target;
 use faultline_studio::message::Operation;
 use faultline_studio::probe::{is_charging, write_in_progress};

@@ -1,10 +1,10 @@
 //! Chooses how long a design's runs last: first a period for faults, and then one for their
 //! consequences.
 
-use faultline_design::Design;
 use faultline_runtime::Lab;
 use faultline_sim::{Span, Time};
 use faultline_studio::Confirmed;
+use faultline_studio::design::Design;
 
 use super::fleets::Fleets;
 use super::{Doubt, delays, fewest_payments, senders};

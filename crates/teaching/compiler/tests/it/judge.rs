@@ -11,10 +11,10 @@ use faultline_attempts::{Headless, Input, PlayError};
 use faultline_briefs::{Brief, Outcome, Terms, design_in, script_of};
 use faultline_compiler::{compile, goals_of};
 use faultline_curriculum::Course;
-use faultline_design::Design;
 use faultline_goals::Board;
 use faultline_parser::Files;
 use faultline_run::{Run, TimedCommand};
+use faultline_studio::design::Design;
 
 macro_rules! fixtures {
     ($($path:literal,)*) => {

@@ -2,11 +2,11 @@
 
 use faultline_attempts::Puzzles;
 use faultline_curriculum::suite::Feedback;
-use faultline_design::Design;
 use faultline_run::designs::Designs;
 use faultline_run::format::v0;
 use faultline_run::{Run, SavedRun, link};
 use faultline_sharing::{Address, Story};
+use faultline_studio::design::Design;
 use faultline_sweeps::{Curves, Plan};
 use serde_json::{Value, json};
 

@@ -3,8 +3,8 @@
 mod findings;
 mod measure;
 
-use faultline_design::value::number_text;
 use faultline_sim::Time;
+use faultline_studio::design::value::number_text;
 use faultline_systems::text::grouped;
 use faultline_systems::{Lab, Value};
 

@@ -1,7 +1,7 @@
 //! The circuit breaker: the waiting and load that it saves, and the good requests that it rejects.
 
-use faultline_design::value::number_text;
 use faultline_sim::Time;
+use faultline_studio::design::value::number_text;
 use faultline_systems::breaker::report::{Measure, Report};
 use faultline_systems::text::grouped;
 use faultline_systems::{Lab, Value};

@@ -1,7 +1,7 @@
 //! The bully election: who takes over, how long that takes, and when several nodes lead.
 
-use faultline_design::value::number_text;
 use faultline_sim::Time;
+use faultline_studio::design::value::number_text;
 use faultline_systems::bully::{Summary, Takeover};
 use faultline_systems::{Lab, Value};
 

@@ -1,7 +1,7 @@
 //! Gossip: how many rounds an update takes to reach everyone, and how many messages.
 
-use faultline_design::value::number_text;
 use faultline_sim::Time;
+use faultline_studio::design::value::number_text;
 use faultline_systems::gossip::{Progress, Summary};
 use faultline_systems::text::{counted, listed};
 use faultline_systems::{Lab, Value};

@@ -5,8 +5,8 @@ mod tests;
 
 use std::cmp::Ordering;
 
-use faultline_design::value::number_text;
 use faultline_sim::Time;
+use faultline_studio::design::value::number_text;
 use faultline_systems::sharding::hashing::Strategy;
 use faultline_systems::sharding::known::KnownHash;
 use faultline_systems::sharding::totals::{Flow, Totals};

@@ -1,7 +1,7 @@
 //! Quorums: stale reads, failed requests, and the latency that larger quorums cost.
 
-use faultline_design::value::number_text;
 use faultline_sim::Time;
+use faultline_studio::design::value::number_text;
 use faultline_systems::quorum::Summary;
 use faultline_systems::{Lab, Value};
 

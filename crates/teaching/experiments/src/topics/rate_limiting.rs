@@ -2,8 +2,8 @@
 
 mod findings;
 
-use faultline_design::value::number_text;
 use faultline_sim::{Span, Time};
+use faultline_studio::design::value::number_text;
 use faultline_systems::rate_limit::report::Report;
 use faultline_systems::text::grouped;
 use faultline_systems::{Lab, Value};

@@ -36,7 +36,7 @@ pub fn new_rate(sender: &str, rate: &str) -> Option<String> {
 /// A time in a command, such as "200ms", as a setting would show it.
 pub fn interval(text: &str) -> Option<String> {
     let span = Value::Span(text.parse().ok()?);
-    Some(faultline_design::value::number_text(span))
+    Some(faultline_studio::design::value::number_text(span))
 }
 
 /// A template for the requests that a figure counts, with a verb in the singular and the plural,

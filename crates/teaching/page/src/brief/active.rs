@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use faultline_briefs::{Brief, Report, Test, design_in};
-use faultline_design::Design;
 use faultline_goals::{Goal, Line};
 use faultline_run::Run;
 use faultline_sim::Time;
+use faultline_studio::design::Design;
 
 use super::coach::{Coach, Pointer};
 use super::work::Work;

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use faultline_briefs::Brief;
 use faultline_briefs::terms::Cue;
-use faultline_design::{Design, Item, Kind, Setting};
+use faultline_studio::design::{Design, Item, Kind, Setting};
 
 use crate::studio::Studio;
 

@@ -2,9 +2,9 @@
 //! replays the result.
 
 use faultline_briefs::{Outcome, Progress, Replay, Report, Test};
-use faultline_design::Design;
 use faultline_run::Run;
 use faultline_sim::Time;
+use faultline_studio::design::Design;
 
 use super::{ActiveBrief, Panel};
 use crate::goal::Author;

@@ -5,11 +5,11 @@
 use std::rc::Rc;
 
 use faultline_briefs::{Brief, Score};
-use faultline_design::Design;
 use faultline_sharing::Address;
 use faultline_storage::briefs::{BriefWork, Win};
 use faultline_storage::results::GoalResult;
 use faultline_storage::shown::Shown;
+use faultline_studio::design::Design;
 
 use crate::LessonState;
 use crate::goal::{Author, Records, is_progress};

@@ -61,7 +61,7 @@ fn next_stop(current: u64, unit: u64, is_up: bool) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use faultline_design::Kind;
+    use faultline_studio::design::Kind;
 
     use super::*;
 

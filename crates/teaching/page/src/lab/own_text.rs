@@ -4,8 +4,8 @@
 //! the commands, so those stay, and the student is shown them first.
 
 use faultline_briefs::design_in;
-use faultline_design::{Connection, Design, Item, Part};
 use faultline_run::Run;
+use faultline_studio::design::{Connection, Design, Item, Part};
 
 use super::{Refusal, active_goal};
 use crate::LessonState;

@@ -1,9 +1,9 @@
 //! One setting: its value at the cursor, and the changes that can be made to it.
 
-use faultline_design::value::{self, BareTime};
 use faultline_run::Panes;
 use faultline_session::Session;
 use faultline_sim::Time;
+use faultline_studio::design::value::{self, BareTime};
 use faultline_systems::text::grouped;
 use faultline_systems::{ParamKind, ParamSpec, Value, Values, live};
 

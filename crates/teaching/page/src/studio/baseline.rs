@@ -1,8 +1,8 @@
 //! The design before the last edit. It keeps running unseen, with the same faults and to the same
 //! cursor, so that any difference in the results is due to the edit.
 
-use faultline_design::{Design, Item};
 use faultline_sim::{Span, Time};
+use faultline_studio::design::{Design, Item};
 use faultline_systems::text::listed;
 use faultline_systems::{Lab, PlacedCommand};
 

@@ -1,7 +1,7 @@
 //! Notes on the less obvious behaviour of a service's calls.
 
-use faultline_design::settings::{Calls, Excess, Service, Waiting};
-use faultline_design::{Design, Kind};
+use faultline_studio::design::settings::{Calls, Excess, Service, Waiting};
+use faultline_studio::design::{Design, Kind};
 use faultline_systems::text::pluralise;
 
 /// Explains how a connection's settings affect its caller, where that often surprises people.

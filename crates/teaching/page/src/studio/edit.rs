@@ -3,9 +3,9 @@
 use std::error::Error;
 
 use faultline_briefs::Brief;
-use faultline_design::{Design, Item, Kind, Part};
 use faultline_run::{Panes, Run, RunError};
 use faultline_session::Session;
+use faultline_studio::design::{Design, Item, Kind, Part};
 use faultline_studio::design_of;
 use faultline_systems::text::listed;
 

@@ -1,9 +1,9 @@
 //! Faults on a design's machines, which an edit may rename or remove.
 
-use faultline_design::Part;
 use faultline_run::{Panes, Run, TimedCommand};
 use faultline_sim::NodeId;
 use faultline_studio::Studio;
+use faultline_studio::design::Part;
 use faultline_systems::Lab;
 use faultline_view::NodeStatus;
 

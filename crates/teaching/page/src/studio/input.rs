@@ -1,8 +1,8 @@
 //! Handling messages in the studio.
 
-use faultline_design::Item;
 use faultline_run::{Panes, TimedCommand};
 use faultline_sim::Span;
+use faultline_studio::design::Item;
 use faultline_systems::commands::{FaultVerb, Words};
 use faultline_view::display::Size;
 

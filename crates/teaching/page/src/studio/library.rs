@@ -6,10 +6,10 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_design::limits::TITLE_CHARS_MAX;
-use faultline_design::{Design, EXAMPLES};
 use faultline_storage::studio::{self, SavedDesign};
 use faultline_storage::{Full, Store};
+use faultline_studio::design::limits::TITLE_CHARS_MAX;
+use faultline_studio::design::{Design, EXAMPLES};
 
 /// The storage and the clock that the studio needs from the device.
 pub trait Storage {

@@ -1,7 +1,7 @@
 //! Messages from the studio's own controls.
 
 use faultline_briefs::search::Findings;
-use faultline_design::{Item, Kind};
+use faultline_studio::design::{Item, Kind};
 use faultline_studio::follow::Subject;
 use faultline_view::display::{Point, Size};
 

@@ -1,7 +1,7 @@
 //! Faults that strike a whole part, connection or zone, as buttons that turn into their repairs.
 
-use faultline_design::{Design, Item, Kind};
 use faultline_studio::Studio;
+use faultline_studio::design::{Design, Item, Kind};
 use faultline_studio::disruption::{Disruption, Target};
 use faultline_studio::status::{Status, ZoneState};
 use faultline_systems::text::capitalised;

@@ -1,6 +1,6 @@
 //! Where things are on the stage, and where a dragged part would go.
 
-use faultline_design::{Design, Item, Kind};
+use faultline_studio::design::{Design, Item, Kind};
 use faultline_studio::picture::{self, Layout};
 use faultline_view::display::{Bounds, Point, Size};
 

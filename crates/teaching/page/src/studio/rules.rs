@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use faultline_briefs::terms::Extent;
 use faultline_briefs::{Brief, Rules};
-use faultline_design::value::{self, BareTime};
-use faultline_design::{Design, DesignError, Item, Kind, Setting};
+use faultline_studio::design::value::{self, BareTime};
+use faultline_studio::design::{Design, DesignError, Item, Kind, Setting};
 use faultline_studio::disruption::Disruption;
 use faultline_systems::{Lab, ParamError, ParamKind, Values};
 

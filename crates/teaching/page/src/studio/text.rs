@@ -3,10 +3,10 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_design::limits::FILE_BYTES_MAX;
-use faultline_design::{Design, DesignError};
 use faultline_run::format::text::decode;
 use faultline_storage::studio::{DRAFT, draft_key};
+use faultline_studio::design::limits::FILE_BYTES_MAX;
+use faultline_studio::design::{Design, DesignError};
 
 use super::draft::DraftLocation;
 use super::library::Storage;

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline_briefs::Outcome;
-use faultline_design::{Design, Item, Kind};
 use faultline_goals::Mark;
 use faultline_page::brief::{ActiveBrief, BriefMessage, Pointer};
 use faultline_page::goal::{Author, GoalMessage, Records as _};
@@ -13,6 +12,7 @@ use faultline_sharing::Address;
 use faultline_storage::briefs::BriefWork;
 use faultline_storage::results::GoalResult;
 use faultline_storage::studio;
+use faultline_studio::design::{Design, Item, Kind};
 use faultline_systems::ParamKind;
 use proptest::collection::vec;
 use proptest::prelude::{prop, proptest};

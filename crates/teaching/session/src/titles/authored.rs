@@ -4,8 +4,8 @@
 //! may also quote one that the panes share, as "of three" and "no slow server" do, so it gives way
 //! if it has a word of a changed setting, or a number that its own settings do not explain.
 
-use faultline_design::value::value_text;
 use faultline_run::Pane;
+use faultline_studio::design::value::value_text;
 use faultline_systems::text::shortened;
 use faultline_systems::{ParamSpec, Value, Values};
 use faultline_view::Label;

@@ -1,7 +1,7 @@
 //! Titles made from the settings and commands in which the runs of a comparison differ.
 
-use faultline_design::value::{number_text, value_text};
 use faultline_run::Run;
+use faultline_studio::design::value::{number_text, value_text};
 use faultline_systems::text::{capitalised, grouped, shortened};
 use faultline_systems::{Lab, ParamSpec, Value, Values};
 use faultline_view::Label;

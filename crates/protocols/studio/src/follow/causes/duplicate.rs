@@ -1,9 +1,9 @@
 //! Why a write was applied twice.
 
-use faultline_design::Kind;
 use faultline_sim::{MessageId, Time};
 
 use super::{CauseChain, Trail, words};
+use crate::design::Kind;
 
 /// An attempt, the message that delivered it, and the visit that followed.
 type Hop = (usize, MessageId, usize);

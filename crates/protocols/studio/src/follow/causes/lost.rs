@@ -1,9 +1,9 @@
 //! Why a confirmed write is gone.
 
-use faultline_design::settings::Replication;
 use faultline_sim::{Fault, NodeId, Time};
 
 use super::{CauseChain, Content, words};
+use crate::design::settings::Replication;
 use crate::status::{Anomaly, AnomalyKind, LossCause};
 
 impl CauseChain<'_> {

@@ -1,9 +1,9 @@
 //! Why a read returned an old value, or one that had been lost.
 
-use faultline_design::Kind;
 use faultline_sim::{NodeId, Time};
 
 use super::{CauseChain, Content, Trail, final_reply, words};
+use crate::design::Kind;
 use crate::event::Event;
 use crate::explain::words::after;
 use crate::message::{Outcome, Request, Value};

@@ -3,10 +3,10 @@
 //! The path is found backwards: from the call whose end let the visit reply, to the one whose end
 //! let that call begin, and so on.
 
-use faultline_design::Kind;
 use faultline_sim::{NodeId, Time};
 
 use super::Builder;
+use crate::design::Kind;
 use crate::follow::trail::{Attempt, Extent, Trail};
 use crate::follow::{Phase, words};
 use crate::message::Failure;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_design::settings::{Clients, Popularity, Traffic};
 use faultline_sim::{Span, Stream, Time};
 
+use crate::design::settings::{Clients, Popularity, Traffic};
 use crate::message::Operation;
 
 #[derive(Clone)]

@@ -12,11 +12,11 @@
 //! with the primary, in case it is the one that is cut off. It then confirms writes alone, and
 //! hands the in-sync status to the other machine once that has caught up.
 
-use faultline_design::settings;
 use faultline_sim::{NodeId, Span};
 
 use super::replication::Primary;
 use super::{Database, Role, heartbeat_period, migration};
+use crate::design::settings;
 use crate::event::Notice;
 use crate::machine::Context;
 use crate::message::{Change, LogEnd, Message};

@@ -10,11 +10,11 @@
 //! Even an asynchronous primary waits until a release has been replicated. Otherwise its successor
 //! could go on taking writes for those keys, which nobody would ever read.
 
-use faultline_design::Kind;
 use faultline_sim::Span;
 
 use super::replication::{Deferred, Primary};
 use super::{Database, Role};
+use crate::design::Kind;
 use crate::event::{Event, Notice};
 use crate::machine::{Context, Export, Timer};
 use crate::message::{Change, Handover, Message, Record};

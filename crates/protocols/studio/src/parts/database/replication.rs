@@ -2,10 +2,10 @@
 
 use std::collections::VecDeque;
 
-use faultline_design::settings::{Database, Replication};
 use faultline_sim::{NodeId, Span};
 
 use super::heartbeat_period;
+use crate::design::settings::{Database, Replication};
 use crate::event::{Event, Notice};
 use crate::machine::{Context, Task};
 use crate::message::{Failure, LogEnd, LogEntry, Message, Outcome, Value};

@@ -18,7 +18,7 @@ const KEY_STRIDE: u32 = 1_299_709;
 pub(crate) struct Leg(u32);
 
 impl Leg {
-    const STEPS: usize = faultline_design::limits::PARTS_MAX;
+    const STEPS: usize = crate::design::limits::PARTS_MAX;
 
     fn new(job: usize, step: usize) -> Self {
         Self(((job + 1) * Self::STEPS + step) as u32)

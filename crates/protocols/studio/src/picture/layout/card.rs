@@ -1,10 +1,10 @@
 //! Computes the size of a part's card, and the positions of its name, figure and machines.
 
-use faultline_design::Kind;
 use faultline_view::display::{Point, Rect};
 use faultline_view::legibility::SMALLEST_TEXT;
 
 use super::contents::Contents;
+use crate::design::Kind;
 
 /// The two sizes of text, from which all other lengths follow.
 #[derive(Clone, Copy, Debug)]

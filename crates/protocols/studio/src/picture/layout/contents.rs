@@ -1,7 +1,6 @@
 //! The contents that each part's card must have room for.
 
-use faultline_design::{Design, Kind};
-
+use crate::design::{Design, Kind};
 use crate::picture::{title, workers};
 
 /// The contents of one card. Widths are for text of size 1.

@@ -1,8 +1,7 @@
 //! Which tier each part is in, and the lanes in which connections pass a tier.
 
-use faultline_design::{Design, Kind};
-
 use super::contents::Contents;
+use crate::design::{Design, Kind};
 use crate::picture::labels;
 
 /// A design as a graph whose edges all join neighbouring tiers. Its first nodes are the parts, and

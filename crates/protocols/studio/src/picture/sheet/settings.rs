@@ -1,8 +1,9 @@
 //! The settings that a reviewer would ask about, and any others that have been changed.
 
-use faultline_design::value::value_text;
-use faultline_design::{Design, Item, Setting};
 use faultline_runtime::Value;
+
+use crate::design::value::value_text;
+use crate::design::{Design, Item, Setting};
 
 /// The settings that are listed even at their defaults, although the inspector may fold them away.
 /// Most have no effect, and so are not listed, until a switch is turned on.

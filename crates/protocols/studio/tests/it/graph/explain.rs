@@ -1,9 +1,9 @@
 //! The sentence names the root of a cascade, and the picture highlights the same part.
 
-use faultline_design::Design;
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{run, seek};
 use faultline_studio::Studio;
+use faultline_studio::design::Design;
 use faultline_studio::diagnosis::{Diagnosis, Finding, Impact, Symptom, highlighted};
 use faultline_studio::explain::explain;
 use faultline_testing::seeds;
@@ -173,7 +173,7 @@ fn a_cascade_keeps_its_topic_and_its_root_while_it_lasts() {
 #[test]
 fn the_picture_and_the_sentence_agree_on_every_example() {
     for seed in seeds(1, 20) {
-        for (example, offset) in faultline_design::EXAMPLES.iter().zip(0..) {
+        for (example, offset) in faultline_studio::design::EXAMPLES.iter().zip(0..) {
             let mut lab = with_random_faults(
                 &everywhere(&example.design(), "rate=30"),
                 100 * seed + offset,

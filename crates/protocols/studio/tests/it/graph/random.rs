@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_design::Design;
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{number, numbers, seek};
 use faultline_sim::{Purpose, Stream, Time};
+use faultline_studio::design::Design;
 use faultline_studio::event::Event;
 use faultline_studio::message::Outcome;
 use faultline_testing::seeds;

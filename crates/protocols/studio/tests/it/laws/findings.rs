@@ -1,8 +1,8 @@
 //! A finding names only what happened in the run.
 
-use faultline_design::Kind;
 use faultline_sim::NodeId;
 use faultline_studio::Studio;
+use faultline_studio::design::Kind;
 use faultline_studio::diagnosis::{
     ActiveFault, Busiest, Diagnosis, Finding, Guard, OverloadCause, Symptom, Workaround,
 };

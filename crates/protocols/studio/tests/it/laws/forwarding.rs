@@ -1,7 +1,7 @@
 //! Inserting a service that only forwards changes no store's contents.
 
-use faultline_design::{Connection, Design, Item, Kind, Part};
 use faultline_sim::{Purpose, Stream};
+use faultline_studio::design::{Connection, Design, Item, Kind, Part};
 
 use super::generator::{self, Balancers, set};
 use super::record::Record;

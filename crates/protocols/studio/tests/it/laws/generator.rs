@@ -2,8 +2,8 @@
 //!
 //! The designs are built part by part, because the editor's edits make only the usual shapes.
 
-use faultline_design::{Connection, Design, Item, Kind, Part};
 use faultline_sim::{Purpose, Stream};
+use faultline_studio::design::{Connection, Design, Item, Kind, Part};
 
 use super::design_from_routes;
 use crate::random::pick;

@@ -3,10 +3,10 @@
 //! Each design has spare capacity everywhere but in one place, which can handle only half of its
 //! traffic.
 
-use faultline_design::{Design, Item, Kind};
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{numbers, seek};
 use faultline_sim::{Purpose, Stream};
+use faultline_studio::design::{Design, Item, Kind};
 use faultline_studio::diagnosis::{
     BacklogCause, Diagnosis, Finding, Guard, Root, RootProblem, Symptom,
 };

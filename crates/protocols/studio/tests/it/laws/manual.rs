@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_design::{Design, Kind};
+use faultline_studio::design::{Design, Kind};
 use faultline_studio::message::Operation;
 
 /// The stores and providers that a write reaches.

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_design::Design;
 use faultline_runtime::Lab;
 use faultline_runtime::testing::run;
 use faultline_sim::Time;
 use faultline_studio::Studio;
+use faultline_studio::design::Design;
 use faultline_studio::event::Event;
 use faultline_studio::message::{Request, RequestId};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_design::{Design, Kind};
 use faultline_runtime::testing::number;
+use faultline_studio::design::{Design, Kind};
 
 use super::generator::{self, Balancers};
 use super::manual::reach;

@@ -1,8 +1,8 @@
 //! Tests zones, redundant parts, autoscalers, power cuts and the commands that inject those faults.
 
-use faultline_design::example;
 use faultline_runtime::testing::{seek, told};
 use faultline_sim::{Purpose, Stream, Time};
+use faultline_studio::design::example;
 use faultline_studio::disruption::Disruption;
 use faultline_studio::status::ZoneState;
 use faultline_testing::seeds;

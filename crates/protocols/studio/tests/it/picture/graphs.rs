@@ -1,7 +1,7 @@
 //! Any graph is laid out tidily.
 
-use faultline_design::{Design, Item, Kind};
 use faultline_sim::{Purpose, Stream};
+use faultline_studio::design::{Design, Item, Kind};
 use faultline_studio::picture::{Layout, needed};
 use faultline_view::display::Point;
 

@@ -1,6 +1,6 @@
 //! An optional call, or one that only some requests make, is marked on its own line.
 
-use faultline_design::{Design, Item};
+use faultline_studio::design::{Design, Item};
 use faultline_studio::picture::{Layout, Sheet, needed};
 use faultline_view::display::{Geometry, Size};
 

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline_compiler::Selection;
-use faultline_design::Design;
 use faultline_page::Notice;
 use faultline_page::brief::BriefMessage;
 use faultline_page::goal::Author;
@@ -17,6 +16,7 @@ use faultline_storage::backup::Backup;
 use faultline_storage::results::{self, Results};
 use faultline_storage::review::Review;
 use faultline_storage::{Store as _, bookmarks};
+use faultline_studio::design::Design;
 
 use crate::support::{COURSE, Device, FILES, Tab, assert_says, opening, pinned};
 

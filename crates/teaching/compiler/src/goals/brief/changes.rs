@@ -1,8 +1,8 @@
 //! Describes in words how a design differs from a brief's starter.
 
 use faultline_briefs::Brief;
-use faultline_design::{Design, Item};
 use faultline_goals::Goal;
+use faultline_studio::design::{Design, Item};
 use faultline_systems::{ParamKind, ParamSpec, Value};
 
 /// A goal's solution for a person to read. For a brief, that is the changes to its starter.

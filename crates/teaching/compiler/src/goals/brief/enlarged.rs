@@ -2,7 +2,7 @@
 //! and so on instead of using the brief's idea. Lint checks that they all lose.
 
 use faultline_briefs::{Brief, least_cost};
-use faultline_design::{Design, Item};
+use faultline_studio::design::{Design, Item};
 use faultline_systems::ParamKind;
 
 use super::AnswerKey;

@@ -206,7 +206,7 @@ mod tests {
         let specimen = Specimen {
             name: String::new(),
             span: 0..0,
-            design: faultline_design::EXAMPLES[0].design(),
+            design: faultline_studio::design::EXAMPLES[0].design(),
         };
         let win = |events| Report {
             outcome: Outcome::Won,

@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 
 use faultline_briefs::{Brief, least_cost};
-use faultline_design::{Design, Item};
 use faultline_run::Run;
 use faultline_sim::{Purpose, Span, Stream};
+use faultline_studio::design::{Design, Item};
 use faultline_systems::{ParamKind, ParamSpec, Value};
 
 use super::enlarged::is_allowed;

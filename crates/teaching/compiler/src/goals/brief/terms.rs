@@ -3,10 +3,10 @@
 
 use faultline_briefs::terms::{Change, Credit, Cue, Preset, Prompt, Scenario, VARIABLES};
 use faultline_briefs::{Score, Terms, design_in, script_of};
-use faultline_design::Design;
 use faultline_goals::expr::{self, Expr};
 use faultline_parser::manifest::{Scalar, Text};
 use faultline_run::Run;
+use faultline_studio::design::Design;
 use faultline_systems::design::DESIGN;
 use toml::Value;
 

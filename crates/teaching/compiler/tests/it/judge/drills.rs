@@ -2,8 +2,8 @@
 //! moment for that design.
 
 use faultline_briefs::search::{Findings, Limits};
-use faultline_design::Design;
 use faultline_sim::Time;
+use faultline_studio::design::Design;
 
 use super::assert_says;
 use super::search::start;

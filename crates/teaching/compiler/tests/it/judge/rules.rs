@@ -1,7 +1,7 @@
 //! A brief's rules on the shape of a design, and the fixed settings, such as latencies, that added
 //! parts get.
 
-use faultline_design::{Connection, Design, Item, Kind, Part};
+use faultline_studio::design::{Connection, Design, Item, Kind, Part};
 
 use super::{amended, assert_says, brief, design};
 

@@ -1,10 +1,10 @@
 //! The test of a design without a brief.
 
 use faultline_briefs::search::{DesignSearch, Doubt, Findings, Limits};
-use faultline_design::{Design, example};
 use faultline_run::explore::ExploreRequest;
 use faultline_run::{RecordingPane, RecordingRequest};
 use faultline_sim::Time;
+use faultline_studio::design::{Design, example};
 use faultline_systems::designs::trial_end;
 
 use super::assert_says;

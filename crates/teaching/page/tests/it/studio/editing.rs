@@ -1,10 +1,10 @@
-use faultline_design::{Item, Kind};
 use faultline_page::Control;
 use faultline_page::intent::Intent;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::studio::test::{Conclusion, DesignSearch, Findings, Limits};
 use faultline_page::studio::{Edit, StudioMessage};
 use faultline_run::explore::{Counterexample, ExploreRequest, Explored};
+use faultline_studio::design::{Item, Kind};
 use faultline_view::display::Size;
 
 use super::open;

@@ -1,8 +1,8 @@
 //! An engineer's questions, each answered from the opening design with the page's own controls.
 
-use faultline_design::{Item, Kind};
 use faultline_page::intent::Intent;
 use faultline_page::studio::{Edit, StudioMessage, Zoom, calls, machine_faults, outages};
+use faultline_studio::design::{Item, Kind};
 use faultline_view::display::Size;
 
 use super::open;

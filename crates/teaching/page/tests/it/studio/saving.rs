@@ -1,6 +1,6 @@
-use faultline_design::{Design, Kind};
 use faultline_page::studio::{Edit, StudioDialog, StudioMessage};
 use faultline_storage::studio;
+use faultline_studio::design::{Design, Kind};
 
 use super::{open, open_on};
 use crate::support::{Tab, assert_says};

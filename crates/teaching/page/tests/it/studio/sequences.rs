@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use faultline_design::limits::TITLE_CHARS_MAX;
-use faultline_design::{Design, example};
 use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
 use faultline_page::state::ViewChoice;
 use faultline_page::studio::{Edit, StudioDialog, StudioMessage};
 use faultline_storage::{Store as _, studio};
+use faultline_studio::design::limits::TITLE_CHARS_MAX;
+use faultline_studio::design::{Design, example};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;

@@ -3,7 +3,6 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
-use faultline_design::value::{self, BareTime};
 use faultline_page::intent::Intent;
 use faultline_page::marks::label;
 use faultline_page::panes;
@@ -12,6 +11,7 @@ use faultline_page::settings::{Key, Setting, Settings, failed_commands};
 use faultline_run::{Panes, Run};
 use faultline_session::{Session, playground};
 use faultline_sim::Time;
+use faultline_studio::design::value::{self, BareTime};
 use faultline_systems::{ParamKind, Value, live};
 
 use super::{COURSE, Tab, opening};

@@ -1,0 +1,33 @@
+//! A system drawn in the studio: its parts, its file and its edits.
+//! This module is internal, and may change in any release.
+//!
+//! A [`Design`] is plain data. Reading a file, editing and setting parameters all end in
+//! [`Design::validate`], so the code that runs or draws a design can rely on its rules.
+
+// The derives emit paths that start with `faultline_systems`.
+extern crate faultline_runtime as faultline_systems;
+
+mod design;
+mod edit;
+mod error;
+mod examples;
+mod file;
+mod graph;
+mod kind;
+pub mod limits;
+mod parameters;
+mod part;
+mod relevance;
+mod rules;
+pub mod settings;
+pub mod value;
+
+pub use design::{Connection, Design, Item};
+pub use error::DesignError;
+pub use examples::{EXAMPLES, Example, example};
+pub use file::FORMAT;
+pub use graph::zone_letter;
+pub use kind::Kind;
+pub use parameters::Parameter;
+pub use part::Part;
+pub use relevance::Setting;

@@ -10,8 +10,8 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use faultline_curriculum::hash_use::needs_known_hashes;
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::hash_use::needs_known_hashes;
+use faultline_lesson::{Course, Lesson};
 use faultline_page::link::{LinkContents, expectation};
 use faultline_page::opening::first_run;
 use faultline_run::{Run, RunError, SavedComparison, SavedRun};

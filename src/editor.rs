@@ -19,8 +19,8 @@ mod top;
 
 use std::rc::Rc;
 
-use faultline_curriculum::Lesson;
 use faultline_edits::Capture;
+use faultline_lesson::Lesson;
 use faultline_sharing::{Address, Story};
 use futures_util::future::join;
 use web_sys::File;

@@ -40,7 +40,7 @@ lazy! { error_pages:
 
 /// The page for an address that leads nowhere. It lists all the lessons.
 fn not_found(site: &Site, title: &'static str, why: String) -> Html {
-    let lesson = |lesson: &'static faultline_curriculum::Lesson| {
+    let lesson = |lesson: &'static faultline_lesson::Lesson| {
         let address = Address::lesson(&lesson.slug).to_string();
         let label = format!("{} {}", lesson.number, lesson.title);
         el("li").child(el("a").set("href", address).text(label))

@@ -3,7 +3,7 @@
 
 use std::cell::RefCell;
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_page::LessonState;
 pub(crate) use faultline_page::journey::Journey;
 use faultline_page::state::Placement;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::path::Path;
+use faultline_lesson::Lesson;
+use faultline_lesson::path::Path;
 use yew::Callback;
 
 use super::el::{El, el};

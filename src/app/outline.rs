@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use faultline_curriculum::outline::{LessonOutline, Outline};
+use faultline_lesson::outline::{LessonOutline, Outline};
 
 use super::quiz::QuizQuestion;
 use crate::content::{LoadFailed, copy, fetch};

@@ -1,8 +1,8 @@
 //! A lesson's prose as elements. `faultline_exports::html` writes the markup, and escapes all text
 //! in it.
 
-use faultline_curriculum::{Block, Inline, Step};
 use faultline_exports::html;
+use faultline_lesson::{Block, Inline, Step};
 use yew::{Html, Properties, component};
 
 use crate::content::LessonRef;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::MAX_OPTIONS;
-use faultline_curriculum::question::Question;
 use faultline_exports::html::unbroken;
+use faultline_lesson::MAX_OPTIONS;
+use faultline_lesson::question::Question;
 use faultline_page::quiz::{Tries, Verdict, reordered, reordered_keeping_last};
 use yew::prelude::*;
 

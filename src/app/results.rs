@@ -2,9 +2,9 @@
 
 use std::cell::RefCell;
 
-use faultline_curriculum::outline::LessonOutline;
-use faultline_curriculum::question::Question;
-use faultline_goals::moves_text;
+use faultline_lesson::goals::moves_text;
+use faultline_lesson::outline::LessonOutline;
+use faultline_lesson::question::Question;
 use faultline_storage::missed;
 pub use faultline_storage::results::GoalResult;
 use faultline_storage::results::{self, Results};

@@ -6,8 +6,8 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use faultline_curriculum::MainPart;
-use faultline_curriculum::outline::Outline;
+use faultline_lesson::MainPart;
+use faultline_lesson::outline::Outline;
 use faultline_sharing::Address;
 
 use super::{LoadFailed, Loaded, OpenError};

@@ -3,8 +3,8 @@
 use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::suite::Feedback;
+use faultline_lesson::Lesson;
+use faultline_lesson::suite::Feedback;
 use faultline_page::link::{LinkContents, read};
 use faultline_run::{LinkError, Run, RunError};
 use faultline_session::playground;

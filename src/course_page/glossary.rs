@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use faultline_curriculum::glossary::Term;
+use faultline_lesson::glossary::Term;
 use faultline_sharing::Address;
 use yew::prelude::*;
 

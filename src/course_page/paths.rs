@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::path::{Path, WHOLE_COURSE};
+use faultline_lesson::path::{Path, WHOLE_COURSE};
 use faultline_sharing::Address;
 
 use super::catalogue::Props;
@@ -10,8 +10,7 @@ use super::thumbnail::thumbnail;
 use super::tile::tile;
 use crate::app::el::{El, el};
 use crate::app::journey::{ChosenPath, Journey, resume};
-use crate::app::outline;
-use crate::app::{dom, next_path};
+use crate::app::{dom, next_path, outline};
 use crate::content::{LessonEntry, course};
 use crate::lesson_page::studio;
 

@@ -1,6 +1,6 @@
 //! Search results, with the reason for each match.
 
-use faultline_curriculum::glossary::Term;
+use faultline_lesson::glossary::Term;
 use faultline_reader::search::{Field, Hit};
 use faultline_storage::review::Review;
 use yew::Html;

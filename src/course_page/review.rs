@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::Step;
-use faultline_curriculum::outline::LessonOutline;
-use faultline_curriculum::question::Question;
+use faultline_lesson::Step;
+use faultline_lesson::outline::LessonOutline;
+use faultline_lesson::question::Question;
 use faultline_sharing::Address;
 use faultline_storage::missed;
 use faultline_storage::review::Review;
@@ -13,12 +13,10 @@ use faultline_systems::text::pluralise;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::app::dom;
 use crate::app::el::{El, button_of, el, refused};
-use crate::app::outline;
 use crate::app::quiz::{Quiz, QuizQuestion, Setting};
-use crate::app::results;
 use crate::app::storage::Local;
+use crate::app::{dom, outline, results};
 use crate::content::{LessonEntry, LoadFailed};
 use crate::lazy::lazy;
 

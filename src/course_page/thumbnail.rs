@@ -3,7 +3,7 @@
 
 use std::sync::OnceLock;
 
-use faultline_curriculum::thumbnail::Thumbnail;
+use faultline_lesson::thumbnail::Thumbnail;
 use faultline_view::display::DisplayList;
 use faultline_view::theme::Theme;
 use web_sys::{Element, HtmlCanvasElement};

@@ -1,15 +1,14 @@
 //! A lesson's tile in the catalogue: its picture, title, duration, prerequisites and progress.
 
-use faultline_curriculum::path::Path;
+use faultline_lesson::path::Path;
 use faultline_sharing::Address;
 use faultline_storage::review::Review;
 
 use super::thumbnail::thumbnail;
-use crate::app::Site;
 use crate::app::el::{El, el};
 use crate::app::journey::{self, Journey};
-use crate::app::outline;
 use crate::app::progress::Standing;
+use crate::app::{Site, outline};
 use crate::content::LessonEntry;
 
 /// A lesson's tile. Clicking anywhere on it follows the link in its title. On a path, which sets

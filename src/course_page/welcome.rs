@@ -1,6 +1,6 @@
 //! The top of the home page: an introduction for a newcomer, or a returning learner's progress.
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_systems::text::pluralise;
 
 use super::tile::progress_picture;

@@ -4,10 +4,10 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use faultline_edits::{CopyLinkError, Edits};
+use faultline_lesson::test_runner::Specification;
 use faultline_page::copy::LessonCopy;
 use faultline_sharing::Address;
 use faultline_storage::copies::Saved;
-use faultline_suites::Specification;
 
 use super::frame;
 use super::source::Source;

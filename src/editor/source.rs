@@ -1,8 +1,8 @@
 //! Loading the lesson or the playground that edits apply to.
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::suite::Suite;
 use faultline_edits::{Material, Original};
+use faultline_lesson::Lesson;
+use faultline_lesson::suite::Suite;
 use faultline_run::Run;
 use faultline_systems::SystemInfo;
 use serde::Deserialize;
@@ -99,7 +99,7 @@ impl Source {
     }
 }
 
-/// The part of a published [`faultline_suites::Specification`] from which the rest is derived.
+/// The part of a published [`faultline_lesson::test_runner::Specification`] from which the rest is derived.
 #[derive(Deserialize)]
 struct Specification {
     suite: Suite,

@@ -4,7 +4,7 @@
 use std::error::Error;
 use std::io::{Cursor, Write};
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_sharing::{MAX_ARCHIVE_BYTES, Story, Wording};
 use js_sys::{Array, Uint8Array};
 use web_sys::{Blob, File};

@@ -1,8 +1,8 @@
 //! Sends the playground's batches of keys to the Python engine's worker, and passes the hashes
 //! back.
 
-use faultline_curriculum::hash_batch::HashedBatch;
 use faultline_hashes::Playground;
+use faultline_lesson::hash_batch::HashedBatch;
 use yew::Callback;
 
 use crate::app::dom;

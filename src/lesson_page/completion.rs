@@ -1,8 +1,8 @@
 //! The sections around the recap: completion of the lesson or path, and what is left to try.
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::outline::GoalOutline;
-use faultline_curriculum::path::Path;
+use faultline_lesson::Lesson;
+use faultline_lesson::outline::GoalOutline;
+use faultline_lesson::path::Path;
 use faultline_page::completion::{Completion, Place};
 use faultline_practice::address::Route;
 use faultline_sharing::Address;

@@ -1,8 +1,8 @@
 //! A step's text while its run is still playing. Text that appears later is laid out invisibly, so
 //! that nothing shifts when it appears.
 
-use faultline_curriculum::{Inline, Step};
 use faultline_exports::html;
+use faultline_lesson::{Inline, Step};
 use faultline_page::narration::MainButton;
 
 use crate::app::el::{El, button_of, el};

@@ -11,7 +11,7 @@ mod screen;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_page::Message;
 use faultline_run::Run;
 use faultline_session::Session;

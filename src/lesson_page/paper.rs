@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_page::LessonState;
 use faultline_page::state::Placement;
 use faultline_reader::handout;

@@ -6,14 +6,12 @@ mod takeaways;
 
 use std::rc::Rc;
 
-use faultline_curriculum::MainPart;
-use faultline_curriculum::glossary::Term;
-use faultline_curriculum::outline::GoalOutline;
-use faultline_curriculum::{Lesson, Link, Step};
+use faultline_lesson::glossary::Term;
+use faultline_lesson::outline::GoalOutline;
+use faultline_lesson::{Lesson, Link, MainPart, Step};
 use faultline_page::completion::{Completion, goals_so_far};
-use faultline_page::recap as taught;
 use faultline_page::state::RecapPage;
-use faultline_page::{Message, quiz};
+use faultline_page::{Message, quiz, recap as taught};
 use faultline_sharing::Address;
 use faultline_storage::progress::Progress;
 use faultline_systems::text::pluralise;

@@ -1,7 +1,7 @@
 //! The area beneath the stage: the sentence, and the main (black) button or a question's answers.
 
-use faultline_curriculum::Step;
-use faultline_curriculum::suite::Feedback;
+use faultline_lesson::Step;
+use faultline_lesson::suite::Feedback;
 use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::narration::{AnswerFeedback, MainButton, Preface, Text};

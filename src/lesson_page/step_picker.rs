@@ -3,8 +3,8 @@
 
 use std::cmp::Ordering;
 
-use faultline_curriculum::Step;
-use faultline_curriculum::outline::GoalOutline;
+use faultline_lesson::Step;
+use faultline_lesson::outline::GoalOutline;
 use faultline_page::Message;
 use faultline_page::narration::StepEntry;
 use faultline_page::state::Modal;

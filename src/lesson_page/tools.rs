@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_page::narration::StepList;
 use faultline_page::program::case::{Evidence, TestCase};
 use faultline_page::settings::Key;

@@ -2,7 +2,7 @@
 //! possible.
 
 use faultline_attempts::{Puzzles, Tried};
-use faultline_curriculum::puzzle::Puzzle;
+use faultline_lesson::puzzle::Puzzle;
 use faultline_run::explore::Counterexample;
 use faultline_run::{Action, Run};
 use faultline_session::Session;

@@ -1,6 +1,6 @@
 //! The *Run until* form: a metric or a property, a comparison, and a value.
 
-use faultline_curriculum::{Check, Comparison, Found, Readings};
+use faultline_lesson::{Check, Comparison, Found, Readings};
 use faultline_page::panes::title;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 
 use faultline_compiler::Selection;
 use faultline_compiler::migrate::is_old;
-use faultline_curriculum::suite::Suite;
-use faultline_curriculum::{Course, Lesson};
 use faultline_edits::Edits;
+use faultline_lesson::parser::{Diagnostic, Files};
+use faultline_lesson::suite::Suite;
+use faultline_lesson::{Course, Lesson};
 use faultline_lessons::read_folder;
-use faultline_parser::{Diagnostic, Files};
 use faultline_run::format::text::decode;
 use faultline_run::{Run, RunError};
 use faultline_session::playground;

@@ -1,6 +1,6 @@
 //! Warning an instructor about a suite that trusts whatever a program reports about itself.
 
-use faultline_curriculum::suite::Suite;
+use faultline_lesson::suite::Suite;
 use faultline_systems::find;
 
 /// The ways in which a protocol's functions can read the messages of a run.

@@ -1,6 +1,6 @@
 //! Executing a run from its start to its end.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Run, RunError};
 use faultline_session::Session;
 use faultline_sim::Time;

@@ -25,7 +25,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_compiler::{goals_of, incident_of};
-use faultline_curriculum::suite::Verdict;
+use faultline_lesson::suite::Verdict;
 
 use self::class::{Input, Per, Submission};
 use self::gradebook::Gradebook;

@@ -4,9 +4,9 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use faultline_compiler::{edits_of, goals_of, solution_in_words, sweeps_of};
-use faultline_curriculum::Lesson;
 use faultline_exports::html;
-use faultline_parser::Files;
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::Files;
 use faultline_reader::handout;
 use faultline_sweeps::Curves;
 use faultline_view::display::Size;

@@ -12,9 +12,9 @@ use std::process::{self, Command, ExitCode, Stdio};
 use std::thread;
 use std::time::Duration;
 
-use faultline_curriculum::suite::{Options, Report, Suite, Verdict};
+use faultline_lesson::suite::{Options, Report, Suite, Verdict};
+use faultline_lesson::test_runner::Testing;
 use faultline_script::Coverage;
-use faultline_suites::Testing;
 use indicatif::{ProgressBar, ProgressStyle};
 use rayon::iter::{ParallelBridge as _, ParallelIterator as _};
 use serde::de::DeserializeOwned;

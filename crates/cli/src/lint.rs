@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_compiler::Selection;
-use faultline_curriculum::Lesson;
-use faultline_parser::Files;
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::Files;
 use faultline_run::{ProgramError, Recorded, RecordingRequest, Runner};
 use faultline_systems::Lab;
 use faultline_systems::text::pluralise;

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_systems::text::listed;
 use faultline_systems::{
     COMMON_COMMANDS, CommandSpec, MetricSpec, ParamKind, ParamSpec, SystemInfo, Value, Values,

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use faultline_compiler::Selection;
-use faultline_curriculum::MAX_TITLE;
+use faultline_lesson::MAX_TITLE;
 
 use crate::course::{self, COURSE_FILE, FOLDER, nearest_folder, resolve_lessons_folder};
 use crate::failure::Failure;

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{
     MAX_CODE_BYTES, Panes, ProgramError, Recorded, RecordingRequest, Run, StackFrame,
 };

@@ -12,8 +12,8 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_compiler::practice_of;
-use faultline_curriculum::Course;
-use faultline_parser::Files;
+use faultline_lesson::Course;
+use faultline_lesson::parser::Files;
 use faultline_practice::Topic;
 use faultline_site::SiteAddress;
 use faultline_systems::text::pluralise;

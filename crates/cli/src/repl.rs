@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_reader::console::{Completion, Console};
 use faultline_session::Session;
 use faultline_sim::Span;

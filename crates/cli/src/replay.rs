@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 
 use crate::course::LessonsFolder;
 use crate::execute::{execute, note_ineffective_inputs, warn_if_different};

@@ -4,8 +4,8 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_curriculum::Course;
-use faultline_curriculum::suite::{Suite, Verdict};
+use faultline_lesson::Course;
+use faultline_lesson::suite::{Suite, Verdict};
 use faultline_run::{Run, SavedRun, TimedCommand};
 use faultline_session::fit_to_cluster;
 use faultline_sharing::Address;

@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal, Write};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Run;
 use faultline_session::samples::Number;
 use faultline_sim::Time;

@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use faultline_assembler::{Assembly, Cache};
 use faultline_compiler::Selection;
-use faultline_curriculum::Course;
-use faultline_parser::Diagnostic;
+use faultline_lesson::Course;
+use faultline_lesson::parser::Diagnostic;
 use faultline_site::live::Live;
 use faultline_site::{Site, http};
 use faultline_systems::text::pluralise;

@@ -5,10 +5,10 @@ use std::process::ExitCode;
 
 use faultline_attempts::Headless;
 use faultline_compiler::{goals_of, offered_slider, sentences_at_stops, solution_in_words};
-use faultline_curriculum::{Course, Step};
 use faultline_exports::html;
-use faultline_goals::Goal;
-use faultline_parser::Files;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::parser::Files;
+use faultline_lesson::{Course, Step};
 use faultline_reader::handout::closing_questions;
 use faultline_session::Session;
 use faultline_view::display::Size;

@@ -2,10 +2,10 @@
 
 use std::io::Write;
 
-use faultline_curriculum::suite::{Options, Report, Suite, Verdict};
-use faultline_curriculum::{Found, Readings};
+use faultline_lesson::suite::{Options, Report, Suite, Verdict};
+use faultline_lesson::test_runner::Testing;
+use faultline_lesson::{Found, Readings};
 use faultline_session::Session;
-use faultline_suites::Testing;
 use faultline_systems::{Lab, PropertyState};
 
 use crate::failure::{Failure, one_line};

@@ -6,9 +6,9 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use faultline_compiler::answer_keys_of;
-use faultline_curriculum::Lesson;
-use faultline_curriculum::specimen::{Role, Specimen};
-use faultline_curriculum::suite::{Harmless, Options, Report, Suite, Verdict};
+use faultline_lesson::Lesson;
+use faultline_lesson::specimen::{Role, Specimen};
+use faultline_lesson::suite::{Harmless, Options, Report, Suite, Verdict};
 use faultline_script::{Mutant, mutants};
 use faultline_systems::text::pluralise;
 

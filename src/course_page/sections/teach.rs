@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::path::Path;
-use faultline_curriculum::{Lesson, Track};
+use faultline_lesson::path::Path;
+use faultline_lesson::{Lesson, Track};
 use faultline_sharing::Address;
 use faultline_systems::text::pluralise;
 use web_sys::HtmlSelectElement;

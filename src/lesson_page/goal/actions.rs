@@ -1,6 +1,6 @@
 //! A goal's buttons beneath the stage.
 
-use faultline_goals::Kind;
+use faultline_lesson::goals::Kind;
 use faultline_page::Message;
 use faultline_page::goal::{Author, GoalMessage};
 use yew::MouseEvent;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_goals::{Chart, Dial, Offer};
+use faultline_lesson::goals::{Chart, Dial, Offer};
 use faultline_view::theme::Theme;
 use yew::prelude::*;
 

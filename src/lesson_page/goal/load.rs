@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
 use faultline_page::goal::{LessonGoals, Records};
 use faultline_session::Session;
 use faultline_storage::results::GoalResult;
@@ -10,9 +10,8 @@ use faultline_storage::{Full, Store};
 use futures_util::future::join;
 
 use super::screen::GoalView;
-use crate::app::dom;
-use crate::app::results;
 use crate::app::storage::{self, Local};
+use crate::app::{dom, results};
 use crate::content::{self, LoadFailed};
 use crate::lesson_page::view::LoadedActivity;
 use crate::workspace::puzzles;

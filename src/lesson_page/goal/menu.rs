@@ -1,6 +1,6 @@
 //! The moves that are on offer: as a menu on the stage, as buttons, and as a list.
 
-use faultline_goals::{Kind, Offer, Subject};
+use faultline_lesson::goals::{Kind, Offer, Subject};
 use faultline_view::Topology;
 use yew::prelude::*;
 

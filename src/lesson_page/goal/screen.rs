@@ -1,7 +1,7 @@
 //! The layout of a goal's page, with its heading, task and verdict.
 
 use faultline_exports::html::{self, unbroken};
-use faultline_goals::{Kind, Mark, Verdict};
+use faultline_lesson::goals::{Kind, Mark, Verdict};
 use faultline_page::Message;
 use faultline_page::goal::ActiveGoal;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! A lesson at a glance: its picture and three takeaways.
 
-use faultline_curriculum::Inline;
+use faultline_lesson::Inline;
 use faultline_page::recap::takeaways;
 use faultline_view::theme::Theme;
 use yew::prelude::*;

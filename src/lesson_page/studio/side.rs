@@ -1,6 +1,6 @@
 //! The side panel: the results, and beneath them whatever is selected or followed.
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_page::panes;
 use faultline_page::studio::results::{FOOTNOTE, Row, is_crowded};
 use faultline_page::studio::{StudioDialog, StudioMessage, machine_faults};

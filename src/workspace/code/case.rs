@@ -1,6 +1,6 @@
 //! A test's case on the stage: reading the engine's verdict on it, and the note that states it.
 
-use faultline_curriculum::suite::Verdict;
+use faultline_lesson::suite::Verdict;
 use faultline_page::program::case::{CaseResult, Evidence, TestCase};
 use faultline_view::arrangement::Shown;
 use js_sys::{Array, JSON};

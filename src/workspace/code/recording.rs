@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::slip::with_stop;
 use faultline_run::{ProgramError, Run};
 use faultline_session::Session;

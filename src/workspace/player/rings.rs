@@ -1,6 +1,6 @@
 //! Showing on the stage what can be clicked during a goal.
 
-use faultline_goals::Subject;
+use faultline_lesson::goals::Subject;
 use faultline_page::stage::overlay;
 use faultline_view::display::{DisplayList, TargetKind};
 use faultline_view::paint::node_name;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use faultline_compiler::Selection;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_lessons::{Playgrounds, page_files};
 use wasm_bindgen_futures::JsFuture;
 

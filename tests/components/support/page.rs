@@ -1,7 +1,7 @@
 //! The whole page, handled as a learner handles it.
 
 use faultline::app::{App, Props, dom, theme};
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_page::clock;
 use faultline_run::Run;
 use faultline_session::Session;

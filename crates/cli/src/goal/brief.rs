@@ -6,9 +6,9 @@ use std::process::ExitCode;
 
 use faultline_briefs::terms::VARIABLES;
 use faultline_briefs::{Brief, Outcome, Report};
-use faultline_curriculum::Course;
-use faultline_goals::translate::Translator;
-use faultline_goals::{Goal, Line};
+use faultline_lesson::Course;
+use faultline_lesson::goals::translate::Translator;
+use faultline_lesson::goals::{Goal, Line};
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sharing::Address;

@@ -4,8 +4,8 @@
 use std::io::{self, Write};
 
 use faultline_attempts::Headless;
-use faultline_curriculum::Course;
 use faultline_incidents::{Incident, Shift, benchmarks};
+use faultline_lesson::Course;
 use faultline_session::Session;
 
 use crate::failure::Failure;

@@ -5,10 +5,10 @@ use std::time::Duration;
 use std::{process, thread};
 
 use faultline_attempts::{Headless, Play, PlayError};
-use faultline_curriculum::Course;
-use faultline_curriculum::suite::Verdict;
-use faultline_goals::{Board, Goal, Kind, Mark};
 use faultline_incidents::Incident;
+use faultline_lesson::Course;
+use faultline_lesson::goals::{Board, Goal, Kind, Mark};
+use faultline_lesson::suite::Verdict;
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sharing::Address;

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use faultline_compiler::goals_of;
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_release::executable::check_glibc;
 use zip::result::ZipResult;
 use zip::write::SimpleFileOptions;

@@ -1,6 +1,6 @@
 //! Partial credit for a program that passes some of an exercise's scenarios.
 
-use faultline_curriculum::suite::{Kind, Row, Suite, Verdict};
+use faultline_lesson::suite::{Kind, Row, Suite, Verdict};
 
 use crate::jobs::{Aborted, Tested};
 

@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use faultline_curriculum::suite::Kind;
 use faultline_input::csv::{self, Cell};
+use faultline_lesson::suite::Kind;
 
 use super::{Grade, Grades, found};
 

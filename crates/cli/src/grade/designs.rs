@@ -1,7 +1,7 @@
 //! The designs in a hand-in, as attempts at design briefs.
 
 use faultline_briefs::Brief;
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
 use faultline_run::Run;
 use faultline_storage::backup::Backup;
 use faultline_studio::design::Design;

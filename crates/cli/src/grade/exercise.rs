@@ -2,10 +2,10 @@
 
 use std::iter;
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::suite::{Options, Row, Suite, Verdict};
-use faultline_goals::Goal;
-use faultline_suites::Explored;
+use faultline_lesson::Lesson;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::suite::{Options, Row, Suite, Verdict};
+use faultline_lesson::test_runner::Explored;
 
 use super::class::Submission;
 use super::credit::{self, Credit};

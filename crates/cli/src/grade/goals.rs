@@ -1,9 +1,9 @@
 //! Grading attempts at goals. A goal is reported as a suite with one scenario of one run.
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::suite::{self, Kind, Report, Row, Verdict};
-use faultline_goals::Goal;
 use faultline_incidents::Incident;
+use faultline_lesson::Lesson;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::suite::{self, Kind, Report, Row, Verdict};
 
 use super::attempt::{Attempt, AttemptResult};
 use super::class::Submission;

@@ -1,6 +1,6 @@
 //! One student's grade as Gradescope's `results.json`.
 
-use faultline_curriculum::suite::{Failure, Kind, Row, Verdict};
+use faultline_lesson::suite::{Failure, Kind, Row, Verdict};
 use serde_json::{Value, json};
 
 use super::junit::details;

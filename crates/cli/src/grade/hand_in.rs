@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use faultline_curriculum::Course;
-use faultline_goals::{Goal, Kind};
+use faultline_lesson::Course;
+use faultline_lesson::goals::{Goal, Kind};
 use faultline_run::format::text::decode;
 use faultline_run::{MAX_CODE_BYTES, Run, SavedRun, link_in};
 use faultline_sharing::Address;

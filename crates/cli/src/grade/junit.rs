@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use faultline_curriculum::suite::{Failure, Kind, Row, Verdict};
+use faultline_lesson::suite::{Failure, Kind, Row, Verdict};
 use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, BytesText, Event};
 

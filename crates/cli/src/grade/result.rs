@@ -1,7 +1,7 @@
 //! The results of grading, which every format presents.
 
-use faultline_curriculum::suite::{self, Report, Row, Verdict};
-use faultline_suites::Explored;
+use faultline_lesson::suite::{self, Report, Row, Verdict};
+use faultline_lesson::test_runner::Explored;
 use serde::Serialize;
 
 use super::class::Submission;

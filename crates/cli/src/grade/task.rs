@@ -1,8 +1,8 @@
 //! The homework task: the arguments that `grade` and `autograder` share.
 
 use faultline_compiler::Selection;
-use faultline_curriculum::{Course, Lesson};
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::{Course, Lesson};
 
 use crate::course::LessonsFolder;
 use crate::failure::{Failure, say};

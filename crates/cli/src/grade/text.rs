@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use faultline_curriculum::suite::{Failure, Row, Verdict};
-use faultline_suites::{Explored, untested_note};
+use faultline_lesson::suite::{Failure, Row, Verdict};
+use faultline_lesson::test_runner::{Explored, untested_note};
 use faultline_systems::text::pluralise;
 
 use super::{Grade, Grades, found};

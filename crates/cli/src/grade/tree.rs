@@ -224,7 +224,7 @@ impl<'a> Archive<'a> {
 mod tests {
     use std::io::{self, Write as _};
 
-    use faultline_curriculum::Course;
+    use faultline_lesson::Course;
     use zip::ZipWriter;
     use zip::write::SimpleFileOptions;
 

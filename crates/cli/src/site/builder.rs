@@ -4,9 +4,9 @@ use std::path::{Path, PathBuf};
 
 use faultline_assembler::{Assembly, Cache, FOLDERS, Maker};
 use faultline_compiler::{Selection, broker_of, title_problem};
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
+use faultline_lesson::parser::Diagnostic;
 use faultline_lessons::disk::FileSystem;
-use faultline_parser::Diagnostic;
 use faultline_site::{BrokerAddress, Files, Site, SiteAddress};
 use faultline_tapes::SharedEngine;
 

@@ -1,7 +1,7 @@
 //! Spreading a sweep's runs over the cores: on threads or, since a process runs one Python program
 //! at a time, in batches that each have a process.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Run;
 use faultline_session::samples::Number;
 use faultline_sweeps::{Curves, Numbers};

@@ -5,7 +5,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_nodes::{Outcome, Recording, system};
 use faultline_run::recording::{Recorded, RecordedPane};
 use faultline_run::{Run, TimedCommand};

@@ -2,7 +2,7 @@
 //! that pass it by a loophole.
 
 use faultline_compiler::AnswerKey;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_systems::text::pluralise;
 
 use super::{Args, Finding};

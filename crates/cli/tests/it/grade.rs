@@ -1,6 +1,6 @@
 //! `faultline grade`, and the exit codes that `run` and `check` give on request.
 
-use faultline_curriculum::suite::Feedback;
+use faultline_lesson::suite::Feedback;
 use faultline_sharing::Address;
 use serde_json::{Value, json};
 

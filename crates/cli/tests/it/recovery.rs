@@ -1,9 +1,9 @@
 //! Liveness in Python protocols, random faults that end, and exercises with stages.
 
 use faultline_compiler::compile;
+use faultline_lesson::test_runner::Case;
 use faultline_lessons::read_folder;
 use faultline_sim::{Purpose, Stream};
-use faultline_suites::Case;
 use serde_json::{Value, json};
 
 use crate::scratch::{Scratch, call, pinned};

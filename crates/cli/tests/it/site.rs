@@ -7,8 +7,8 @@ use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use faultline_curriculum::{Block, Course, Inline, Lesson};
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::{Block, Course, Inline, Lesson};
 use faultline_reader::search::{Corpus, Index};
 use serde_json::Value;
 use walkdir::WalkDir;

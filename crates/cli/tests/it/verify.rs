@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use faultline_compiler::compile;
+use faultline_lesson::test_runner::Case;
 use faultline_lessons::read_folder;
-use faultline_suites::Case;
 
 use crate::grade::{TESTS, course};
 use crate::scratch::call;
@@ -128,7 +128,7 @@ fn mistakes_in_the_file_are_reported_with_their_line() {
     ] {
         files.insert("01-ids/tests.toml".to_owned(), TESTS.replace(old, new));
         let problems = compile(&files).expect_err(new);
-        let is_expected = |found: &faultline_parser::Diagnostic| {
+        let is_expected = |found: &faultline_lesson::parser::Diagnostic| {
             found.line == line && found.message.contains(problem)
         };
         assert!(problems.iter().any(is_expected), "{new}: {problems:?}");

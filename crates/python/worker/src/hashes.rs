@@ -1,6 +1,6 @@
 //! Hashes a batch of keys for the hash playground.
 
-use faultline_curriculum::hash_batch::{HashBatch, HashedBatch};
+use faultline_lesson::hash_batch::{HashBatch, HashedBatch};
 use faultline_script::{Clock, HashRunner, Source};
 use faultline_systems::sharding;
 use js_sys::Function;

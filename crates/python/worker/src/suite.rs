@@ -1,8 +1,8 @@
 //! Runs an exercise's test suite for the Tests tab, which is JavaScript and so speaks JSON.
 
-use faultline_curriculum::suite::{Options, Suite, Verdict};
+use faultline_lesson::suite::{Options, Suite, Verdict};
+use faultline_lesson::test_runner::{Results, Testing};
 use faultline_script::{Coverage, Limits, Python};
-use faultline_suites::{Results, Testing};
 use faultline_systems::registry;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
@@ -46,8 +46,9 @@ pub fn retest(
     heartbeat: Function,
 ) -> Result<String, String> {
     let request = postcard::from_bytes(request).map_err(|why| why.to_string())?;
-    let failure = faultline_suites::retest(load(suite)?, scenario, &request, &engine(heartbeat))
-        .map_err(|why| why.to_string())?;
+    let failure =
+        faultline_lesson::test_runner::retest(load(suite)?, scenario, &request, &engine(heartbeat))
+            .map_err(|why| why.to_string())?;
     serde_json::to_string(&failure).map_err(|why| why.to_string())
 }
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::Course;
-use faultline_goals::{Board, Goal, Kind, moves_in};
+use faultline_lesson::Course;
+use faultline_lesson::goals::{Board, Goal, Kind, moves_in};
 use faultline_run::{Engine, ProgramError, Run};
 use faultline_session::Session;
 
@@ -135,7 +135,7 @@ impl<'a> Headless<'a> {
     #[cfg(feature = "python")]
     pub fn evaluate(&self, expression: &str) -> Result<String, String> {
         let start = self.play.start(&self.session);
-        faultline_goals::translate::evaluate(&self.session, &start, expression)
+        faultline_lesson::goals::translate::evaluate(&self.session, &start, expression)
     }
 
     /// Replays the attempt's moves one by one to find the first that the goal forbids. It is called

@@ -7,11 +7,11 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_goals::game::{Game, go_to};
-use faultline_goals::moves::is_same;
-use faultline_goals::script::{WAIT, is_move, time_in};
-use faultline_goals::variants::Variant;
-use faultline_goals::{Board, Goal, Kind, Offer, moves_in};
+use faultline_lesson::goals::game::{Game, go_to};
+use faultline_lesson::goals::moves::is_same;
+use faultline_lesson::goals::script::{WAIT, is_move, time_in};
+use faultline_lesson::goals::variants::Variant;
+use faultline_lesson::goals::{Board, Goal, Kind, Offer, moves_in};
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
 use faultline_sim::Time;

@@ -1,6 +1,6 @@
 //! The puzzles that a learner has tried, each with their best run.
 
-use faultline_curriculum::puzzle::Puzzle;
+use faultline_lesson::puzzle::Puzzle;
 use faultline_run::Run;
 use faultline_run::format::storage;
 use faultline_session::Session;

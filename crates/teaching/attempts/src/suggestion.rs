@@ -1,6 +1,6 @@
 //! Suggestions for a script line that a goal refuses.
 
-use faultline_goals::{Board, Offer};
+use faultline_lesson::goals::{Board, Offer};
 use faultline_systems::commands::ANSWER;
 use faultline_systems::text::listed;
 

@@ -5,7 +5,7 @@ mod data;
 mod load;
 mod witness;
 
-use faultline_goals::expr::Expr;
+use faultline_lesson::goals::expr::Expr;
 use faultline_runtime::Lab;
 use faultline_runtime::text::{capitalised, listed};
 use faultline_sim::Time;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_goals::{Goal, Line, Mark};
+use faultline_lesson::goals::{Goal, Line, Mark};
 use faultline_run::{Run, with_overrides};
 use faultline_runtime::design::DESIGN;
 use faultline_studio::design::Design;

@@ -1,7 +1,7 @@
 //! The cost of a design. A fixed fleet's cost is known in advance, but an autoscaled one's is known
 //! only for each run.
 
-use faultline_goals::{Line, Mark};
+use faultline_lesson::goals::{Line, Mark};
 use faultline_studio::design::{Design, Part};
 
 use crate::Brief;

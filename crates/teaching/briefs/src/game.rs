@@ -1,7 +1,7 @@
 //! A brief as a [`Game`], so that scripts, links and `grade` treat it like any other goal.
 
-use faultline_goals::game::{Game, GoalSession, go_to};
-use faultline_goals::{Board, Goal, Verdict};
+use faultline_lesson::goals::game::{Game, GoalSession, go_to};
+use faultline_lesson::goals::{Board, Goal, Verdict};
 use faultline_sim::Time;
 use faultline_studio::design::Design;
 

@@ -1,9 +1,9 @@
 //! Detects close calls, in which a promise is kept only narrowly, and formats the figure of a
 //! promise that is near its limit.
 
-use faultline_goals::checklist::Item;
-use faultline_goals::expr::{Expr, Function, Value};
-use faultline_goals::scope::Scope;
+use faultline_lesson::goals::checklist::Item;
+use faultline_lesson::goals::expr::{Expr, Function, Value};
+use faultline_lesson::goals::scope::Scope;
 use faultline_runtime::text::grouped;
 
 /// A promise is a close call if its figure is within this share of its limit.

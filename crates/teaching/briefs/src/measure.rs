@@ -1,9 +1,9 @@
 //! Reads the promises and the score from a finished run.
 
-use faultline_goals::checklist::{self, Checklist};
-use faultline_goals::expr::{Expr, Function, Value};
-use faultline_goals::scope::{Memory, Scope};
-use faultline_goals::{Line, Mark};
+use faultline_lesson::goals::checklist::{self, Checklist};
+use faultline_lesson::goals::expr::{Expr, Function, Value};
+use faultline_lesson::goals::scope::{Memory, Scope};
+use faultline_lesson::goals::{Line, Mark};
 use faultline_runtime::{Lab, MetricValue, Metrics, Value as Setting};
 use faultline_studio::Studio;
 use faultline_studio::design::{Design, Item};

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display};
 
-use faultline_goals::Line;
+use faultline_lesson::goals::Line;
 use faultline_run::Run;
 use faultline_runtime::text::grouped;
 use faultline_sim::Time;

@@ -3,8 +3,8 @@
 
 mod graph;
 
-use faultline_goals::checklist::When;
-use faultline_goals::expr::Expr;
+use faultline_lesson::goals::checklist::When;
+use faultline_lesson::goals::expr::Expr;
 use faultline_runtime::ParamSpec;
 use faultline_runtime::design::DESIGN;
 use faultline_runtime::text::listed;

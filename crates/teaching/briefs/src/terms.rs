@@ -4,8 +4,8 @@
 //! that the learner has added (`new database`), a part of the starter (`Shop`), or `any`. Two of
 //! them with an arrow name connections, as in `clients -> any`.
 
-use faultline_goals::checklist::Item;
-use faultline_goals::expr::{Expr, Template};
+use faultline_lesson::goals::checklist::Item;
+use faultline_lesson::goals::expr::{Expr, Template};
 use faultline_sim::{Span, Time};
 use serde::{Deserialize, Serialize};
 
@@ -206,14 +206,16 @@ impl Terms {
     }
 
     /// The terms encoded, as a goal carries them.
-    pub fn encoded(&self) -> faultline_goals::Terms {
-        faultline_goals::Terms::Design(postcard::to_vec(self).expect("terms are plain data"))
+    pub fn encoded(&self) -> faultline_lesson::goals::Terms {
+        faultline_lesson::goals::Terms::Design(
+            postcard::to_vec(self).expect("terms are plain data"),
+        )
     }
 
     /// Decodes the terms of a goal, if it is a brief.
-    pub fn of(goal: &faultline_goals::Goal) -> Option<Self> {
+    pub fn of(goal: &faultline_lesson::goals::Goal) -> Option<Self> {
         match &goal.terms {
-            faultline_goals::Terms::Design(bytes) => postcard::from_bytes(bytes).ok(),
+            faultline_lesson::goals::Terms::Design(bytes) => postcard::from_bytes(bytes).ok(),
             _ => None,
         }
     }

@@ -1,6 +1,6 @@
 //! The test of one design: a state machine that makes its runs in slices, and stops at a failure.
 
-use faultline_goals::Mark;
+use faultline_lesson::goals::Mark;
 use faultline_run::Run;
 use faultline_runtime::Lab;
 use faultline_runtime::text::capitalised;

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use faultline_curriculum::Readings;
-use faultline_parser::folder;
-use faultline_parser::manifest::{CaptionEntry, CheckEntry, StepEntry, Text, text};
+use faultline_lesson::Readings;
+use faultline_lesson::parser::folder;
+use faultline_lesson::parser::manifest::{CaptionEntry, CheckEntry, StepEntry, Text, text};
 use faultline_session::Session;
 use faultline_session::events::events_between;
 use faultline_sim::{Span, Time};

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::str::FromStr;
 
-use faultline_curriculum::{Track, text_problem};
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::folder::COURSE_FILE;
-use faultline_parser::manifest::{self, Text};
-use faultline_parser::{Diagnostic, Diagnostics, Files, Source};
+use faultline_lesson::parser::folder::COURSE_FILE;
+use faultline_lesson::parser::manifest::{self, Text};
+use faultline_lesson::parser::{Diagnostic, Diagnostics, Files, Source};
+use faultline_lesson::{Track, text_problem};
 use serde::Deserialize;
 use toml::Spanned;
 

@@ -1,7 +1,7 @@
 //! Checks a lesson's optional "Go deeper" part.
 
-use faultline_parser::Diagnostics;
-use faultline_parser::folder::QUESTIONS;
+use faultline_lesson::parser::Diagnostics;
+use faultline_lesson::parser::folder::QUESTIONS;
 
 use crate::draft::Draft;
 

@@ -1,9 +1,9 @@
 //! The design files of a lesson's folder, which its runs and goals refer to by name.
 
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::folder::DESIGN_END;
-use faultline_parser::manifest::{Manifest, RunEntry, Settings};
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::parser::folder::DESIGN_END;
+use faultline_lesson::parser::manifest::{Manifest, RunEntry, Settings};
+use faultline_lesson::parser::{Diagnostics, Files, Source};
 use faultline_studio::design::Design;
 use faultline_systems::design::DESIGN;
 

@@ -1,9 +1,9 @@
 //! A parsed lesson that has not been linted yet.
 
-use faultline_curriculum::Lesson;
-use faultline_goals::Goal;
-use faultline_parser::manifest::Manifest;
-use faultline_parser::{Diagnostics, Source};
+use faultline_lesson::Lesson;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::parser::manifest::Manifest;
+use faultline_lesson::parser::{Diagnostics, Source};
 
 /// A parsed lesson, with the source positions of its parts.
 pub(crate) struct Draft<'a> {

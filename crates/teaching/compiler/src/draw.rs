@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use faultline_goals::draw::{Command, Draw, Repeated};
-use faultline_goals::expr::{Expr, Template};
-use faultline_goals::translate::Translator;
-use faultline_parser::manifest::{Scalar, Settings, Text};
+use faultline_lesson::goals::draw::{Command, Draw, Repeated};
+use faultline_lesson::goals::expr::{Expr, Template};
+use faultline_lesson::goals::translate::Translator;
+use faultline_lesson::parser::manifest::{Scalar, Settings, Text};
 use faultline_sim::Time;
 use faultline_systems::SystemInfo;
 use serde::Deserialize;

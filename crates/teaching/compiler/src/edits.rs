@@ -4,10 +4,10 @@
 //! incidents are read from a lesson's files on demand, so the functions that read them apply the
 //! edits too.
 
-use faultline_curriculum::{Course, Lesson};
 use faultline_edits::{Edited, Edits, FOLDER, FileError, Material, Original, Severity};
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::{Diagnostic, Files};
+use faultline_lesson::parser::{Diagnostic, Files};
+use faultline_lesson::{Course, Lesson};
 use faultline_session::Session;
 use faultline_systems::text::shortened;
 

@@ -2,9 +2,9 @@
 
 mod drawn;
 
-use faultline_curriculum::{Block, Found, Readings, Step, plain};
-use faultline_parser::Diagnostics;
-use faultline_parser::manifest::FigureEntry;
+use faultline_lesson::parser::Diagnostics;
+use faultline_lesson::parser::manifest::FigureEntry;
+use faultline_lesson::{Block, Found, Readings, Step, plain};
 use faultline_run::{Action, Run};
 use faultline_session::Session;
 use faultline_sim::Span;

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_curriculum::glossary::{LINK_PREFIX, Term};
-use faultline_curriculum::words::{has_phrase, stems};
-use faultline_curriculum::{Block, Inline, Lesson, Step, plain, text_problem};
-use faultline_parser::folder::GLOSSARY_FILE;
-use faultline_parser::{Diagnostics, Source, manifest};
+use faultline_lesson::glossary::{LINK_PREFIX, Term};
+use faultline_lesson::parser::folder::GLOSSARY_FILE;
+use faultline_lesson::parser::{Diagnostics, Source, manifest};
+use faultline_lesson::words::{has_phrase, stems};
+use faultline_lesson::{Block, Inline, Lesson, Step, plain, text_problem};
 use toml::Spanned;
 
 use crate::Selection;

@@ -12,10 +12,10 @@ pub(crate) use proof::prove;
 
 use std::ops::Range;
 
-use faultline_curriculum::Lesson;
-use faultline_goals::{Goal, Kind};
-use faultline_parser::folder::{GOALS, INCIDENT};
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::Lesson;
+use faultline_lesson::goals::{Goal, Kind};
+use faultline_lesson::parser::folder::{GOALS, INCIDENT};
+use faultline_lesson::parser::{Diagnostics, Files, Source};
 use faultline_sim::Time;
 use faultline_systems::Values;
 

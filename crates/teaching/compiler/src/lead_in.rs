@@ -1,10 +1,10 @@
 //! A lesson's lead-in is the part of its run that plays before the first step. This module checks
 //! that the sentences shown during it are true of the picture throughout.
 
-use faultline_curriculum::sentences::{is_question, split};
-use faultline_curriculum::{Inline, Lesson, Step};
-use faultline_parser::Diagnostics;
-use faultline_parser::manifest::StepEntry;
+use faultline_lesson::parser::Diagnostics;
+use faultline_lesson::parser::manifest::StepEntry;
+use faultline_lesson::sentences::{is_question, split};
+use faultline_lesson::{Inline, Lesson, Step};
 use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::text::readable;

@@ -52,8 +52,8 @@ mod sweeps;
 mod syllabus;
 mod withheld;
 
-use faultline_curriculum::Course;
-use faultline_parser::{Diagnostic, Diagnostics, Files, folder, manifest, prose, rules};
+use faultline_lesson::Course;
+use faultline_lesson::parser::{Diagnostic, Diagnostics, Files, folder, manifest, prose, rules};
 use faultline_run::Engine;
 use faultline_session::Session;
 

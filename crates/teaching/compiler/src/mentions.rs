@@ -1,7 +1,7 @@
 //! Checks the words of a step's headline and narration against its picture. This applies only to
 //! lessons with `format = 5`.
 
-use faultline_curriculum::{Lesson, Step, plain};
+use faultline_lesson::{Lesson, Step, plain};
 
 use crate::painted::{Contents, Painted, words};
 

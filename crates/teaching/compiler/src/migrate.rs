@@ -7,9 +7,9 @@ mod old;
 mod plan;
 mod write;
 
-pub use faultline_parser::manifest::is_old;
+pub use faultline_lesson::parser::manifest::is_old;
 
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_run::Engine;
 
 /// A converted lesson.

@@ -1,10 +1,10 @@
 //! The `[[paths]]` of `course.toml`.
 
-use faultline_curriculum::path::{Path, WHOLE_COURSE};
-use faultline_curriculum::{Course, text_problem};
-use faultline_parser::folder::COURSE_FILE;
-use faultline_parser::manifest::Text;
-use faultline_parser::{Diagnostics, Source};
+use faultline_lesson::parser::folder::COURSE_FILE;
+use faultline_lesson::parser::manifest::Text;
+use faultline_lesson::parser::{Diagnostics, Source};
+use faultline_lesson::path::{Path, WHOLE_COURSE};
+use faultline_lesson::{Course, text_problem};
 use faultline_run::is_name;
 use serde::Deserialize;
 

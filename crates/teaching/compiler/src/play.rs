@@ -2,11 +2,11 @@
 //! what their sentences name.
 
 use faultline_attempts::Headless;
-use faultline_curriculum::puzzle::{Attempt, Puzzle};
-use faultline_curriculum::{Course, Lesson};
-use faultline_goals::Kind;
-use faultline_parser::Diagnostics;
-use faultline_parser::manifest::{StepEntry, Text};
+use faultline_lesson::goals::Kind;
+use faultline_lesson::parser::Diagnostics;
+use faultline_lesson::parser::manifest::{StepEntry, Text};
+use faultline_lesson::puzzle::{Attempt, Puzzle};
+use faultline_lesson::{Course, Lesson};
 use faultline_run::error::listed;
 use faultline_run::format::text::normalize;
 use faultline_run::{Engine, Panes, Recorded, RecordingRequest, Run, RunError};
@@ -207,7 +207,7 @@ impl Playthrough<'_, '_, '_> {
                 .parts()
                 .to_vec();
             if self.draft.lesson.shows_program() {
-                parts.push(faultline_curriculum::staging::PROGRAM);
+                parts.push(faultline_lesson::staging::PROGRAM);
             }
             if !parts.contains(&part.get_ref().as_str()) {
                 let allowed = match parts[..] {
@@ -388,7 +388,7 @@ fn attempt(course: &Course, run: Run, puzzle: &Puzzle) -> Result<Option<Attempt>
     Ok(puzzle.attempt(&session))
 }
 
-fn found_suffix(found: Option<&faultline_curriculum::Found>) -> String {
+fn found_suffix(found: Option<&faultline_lesson::Found>) -> String {
     match found {
         Some(found) => format!(" (found: {found})"),
         None => " (no such value exists at that point)".to_owned(),

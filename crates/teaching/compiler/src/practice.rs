@@ -5,10 +5,10 @@ mod file;
 
 use std::ops::Range;
 
-use faultline_curriculum::Lesson;
-use faultline_parser::folder::PRACTICE;
-use faultline_parser::rules::SPEED;
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::folder::PRACTICE;
+use faultline_lesson::parser::rules::SPEED;
+use faultline_lesson::parser::{Diagnostics, Files, Source};
 use faultline_practice::kind::{ChoiceTemplate, Stage};
 use faultline_practice::{Kind, Topic, survey};
 use faultline_run::{MAX_NAME_BYTES, is_name};

@@ -1,8 +1,8 @@
 //! `protocol.py`: a lesson's own system, written in Python.
 
-use faultline_parser::folder::Folder;
-use faultline_parser::manifest::Manifest;
-use faultline_parser::{Diagnostics, Source};
+use faultline_lesson::parser::folder::Folder;
+use faultline_lesson::parser::manifest::Manifest;
+use faultline_lesson::parser::{Diagnostics, Source};
 use faultline_run::format::text::normalize;
 use faultline_run::{RecordingPane, RecordingRequest, is_name};
 use faultline_session::playground;

@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
-use faultline_curriculum::option_order::shown_order;
-use faultline_curriculum::question::Question;
-use faultline_curriculum::{MAX_OPTIONS, text_problem};
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::folder::QUESTIONS;
-use faultline_parser::manifest::Text;
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::option_order::shown_order;
+use faultline_lesson::parser::folder::QUESTIONS;
+use faultline_lesson::parser::manifest::Text;
+use faultline_lesson::parser::{Diagnostics, Files, Source};
+use faultline_lesson::question::Question;
+use faultline_lesson::{MAX_OPTIONS, text_problem};
 use faultline_run::is_name;
 use serde::Deserialize;
 use toml::Spanned;

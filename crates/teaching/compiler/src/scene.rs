@@ -1,6 +1,6 @@
 //! The picture that a reader sees beside a step's text: the run's, the goal's or the sweep's.
 
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
 use faultline_session::Session;
 use faultline_view::View;
 use faultline_view::arrangement::Shown;

@@ -1,8 +1,8 @@
 //! Paints a step's stage at the sizes that the page gives it, to find text that does not fit.
 
 use faultline_attempts::Headless;
-use faultline_curriculum::Course;
-use faultline_goals::{Goal, Kind};
+use faultline_lesson::Course;
+use faultline_lesson::goals::{Goal, Kind};
 use faultline_run::Engine;
 use faultline_session::Session;
 use faultline_sim::Time;

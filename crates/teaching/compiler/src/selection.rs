@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_curriculum::{Block, Inline, Lesson, Track};
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::folder::COURSE_FILE;
-use faultline_parser::{Files, manifest};
+use faultline_lesson::parser::folder::COURSE_FILE;
+use faultline_lesson::parser::{Files, manifest};
+use faultline_lesson::{Block, Inline, Lesson, Track};
 use faultline_sim::Fingerprint;
 use faultline_systems::protocol;
 

@@ -5,14 +5,14 @@ mod sentences;
 
 use std::ops::Range;
 
-use faultline_curriculum::slider::Slider;
-use faultline_curriculum::suite::Value;
-use faultline_curriculum::{Course, Lesson};
 use faultline_experiments::check_says;
-use faultline_goals::{Goal, Terms};
-use faultline_parser::article_file::{self, Plan};
-use faultline_parser::manifest::{Manifest, SliderChoice, SliderEntry};
-use faultline_parser::{Diagnostics, Files, Source, folder};
+use faultline_lesson::goals::{Goal, Terms};
+use faultline_lesson::parser::article_file::{self, Plan};
+use faultline_lesson::parser::manifest::{Manifest, SliderChoice, SliderEntry};
+use faultline_lesson::parser::{Diagnostics, Files, Source, folder};
+use faultline_lesson::slider::Slider;
+use faultline_lesson::suite::Value;
+use faultline_lesson::{Course, Lesson};
 use faultline_run::format::text::normalize;
 use faultline_run::{Engine, Run};
 use faultline_sim::Time;

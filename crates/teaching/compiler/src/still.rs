@@ -1,6 +1,6 @@
 //! A lesson's picture, for its place on the course page.
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_run::Recorded;
 use faultline_session::Session;
 use faultline_view::View;

@@ -7,12 +7,12 @@ pub(crate) use proof::prove;
 use std::fmt::Display;
 use std::ops::Range;
 
-use faultline_curriculum::Lesson;
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::folder::SWEEPS;
-use faultline_parser::manifest::{Scalar, Settings, Text, plain};
-use faultline_parser::sweeps_file::{Entry, File};
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::folder::SWEEPS;
+use faultline_lesson::parser::manifest::{Scalar, Settings, Text, plain};
+use faultline_lesson::parser::sweeps_file::{Entry, File};
+use faultline_lesson::parser::{Diagnostics, Files, Source};
 use faultline_run::error::listed;
 use faultline_run::{Run, TimedCommand};
 use faultline_sim::Time;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use faultline_curriculum::{Course, Lesson, Track};
-use faultline_parser::folder::{COURSE_FILE, Folder};
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::parser::folder::{COURSE_FILE, Folder};
+use faultline_lesson::parser::{Diagnostics, Files, Source};
+use faultline_lesson::{Course, Lesson, Track};
 
 use crate::Selection;
 use crate::draft::Draft;

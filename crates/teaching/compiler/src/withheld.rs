@@ -3,8 +3,8 @@
 //! Goals, sweeps and articles are all read from a lesson's files, so the list of withheld ids is
 //! stored as one more file.
 
-use faultline_curriculum::Lesson;
-use faultline_parser::Files;
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::Files;
 
 use crate::Selection;
 

@@ -12,8 +12,8 @@ mod texts;
 
 use std::sync::Arc;
 
-use faultline_curriculum::{Block, Inline, Lesson, MainPart};
 use faultline_input::nearest::did_you_mean;
+use faultline_lesson::{Block, Inline, Lesson, MainPart};
 use faultline_systems::text::shortened;
 
 use crate::field::{Field, Place};

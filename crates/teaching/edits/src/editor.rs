@@ -5,7 +5,7 @@ mod labels;
 mod outline;
 mod structure;
 
-use faultline_curriculum::{MAX_OPTIONS, plain, sentences};
+use faultline_lesson::{MAX_OPTIONS, plain, sentences};
 
 use crate::apply::Edited;
 use crate::field::{Field, Place};

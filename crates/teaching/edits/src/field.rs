@@ -1,8 +1,8 @@
 //! The places in a lesson that can be edited, and the texts at each.
 
-use faultline_curriculum::{MAX_SENTENCE, MAX_TITLE};
-use faultline_parser::prose::MAX_EVENT;
-use faultline_parser::rules::MAX_BUTTON;
+use faultline_lesson::parser::prose::MAX_EVENT;
+use faultline_lesson::parser::rules::MAX_BUTTON;
+use faultline_lesson::{MAX_SENTENCE, MAX_TITLE};
 
 use crate::file::{Edits, Entry};
 
@@ -123,7 +123,7 @@ impl Field {
             Self::Title | Self::Heading | Self::Subtitle => MAX_EVENT,
             Self::Lang => 35,
             Self::Options if is_closing => 90,
-            Self::Options => faultline_curriculum::MAX_OPTION,
+            Self::Options => faultline_lesson::MAX_OPTION,
             Self::Button => MAX_BUTTON,
             Self::Ask | Self::Rules | Self::Hints => 400,
             Self::Narration | Self::Task | Self::Feedback | Self::Labels => MAX_SENTENCE,

@@ -4,12 +4,12 @@
 
 mod template;
 
-use faultline_curriculum::suite::Suite;
-use faultline_goals::checklist::Item;
-use faultline_goals::expr::Template;
-use faultline_goals::moves::Grant;
-use faultline_goals::{Goal, Terms};
 use faultline_incidents::Incident;
+use faultline_lesson::goals::checklist::Item;
+use faultline_lesson::goals::expr::Template;
+use faultline_lesson::goals::moves::Grant;
+use faultline_lesson::goals::{Goal, Terms};
+use faultline_lesson::suite::Suite;
 
 pub(crate) use template::check_placeholders;
 

@@ -1,9 +1,9 @@
 //! Writing compiled prose as Markdown again, so that it can be edited without the lesson's source.
 
-use faultline_curriculum::glossary::LINK_PREFIX;
-use faultline_curriculum::sentences::PART_BREAK;
-use faultline_curriculum::{Block, Inline};
-use faultline_parser::snippet::could_be_markup;
+use faultline_lesson::glossary::LINK_PREFIX;
+use faultline_lesson::parser::snippet::could_be_markup;
+use faultline_lesson::sentences::PART_BREAK;
+use faultline_lesson::{Block, Inline};
 
 /// Blocks, with a blank line between them.
 pub(crate) fn blocks(blocks: &[Block]) -> String {

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use faultline_curriculum::glossary::LINK_PREFIX;
-use faultline_curriculum::outline::GoalOutline;
-use faultline_curriculum::question::Question;
-use faultline_curriculum::{Block, Inline, Lesson, Step, plain};
-use faultline_goals::Goal;
 use faultline_incidents::Incident;
+use faultline_lesson::glossary::LINK_PREFIX;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::outline::GoalOutline;
+use faultline_lesson::question::Question;
+use faultline_lesson::{Block, Inline, Lesson, Step, plain};
 use faultline_sim::Fingerprint;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::capitalised;

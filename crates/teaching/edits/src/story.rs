@@ -1,10 +1,10 @@
 //! Converts between edits and `Story`, the earlier form of a story, which links, browser storage
 //! and zip files still hold.
 
-use faultline_curriculum::sentences::PART_BREAK;
-use faultline_curriculum::{Block, Lesson, Step, plain};
-use faultline_parser::prose::FEEDBACK;
-use faultline_parser::snippet::for_file;
+use faultline_lesson::parser::prose::FEEDBACK;
+use faultline_lesson::parser::snippet::for_file;
+use faultline_lesson::sentences::PART_BREAK;
+use faultline_lesson::{Block, Lesson, Step, plain};
 use faultline_sharing::{StepWording, Story, StoryStep, Wording};
 use faultline_view::arrangement::Shown;
 

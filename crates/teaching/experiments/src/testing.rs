@@ -1,6 +1,6 @@
 //! Test helpers that run a first experiment as the playground would, on many seeds.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_systems::Lab;

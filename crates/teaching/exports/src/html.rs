@@ -1,8 +1,8 @@
 //! Prose and stages as HTML, for the page, for paper and for the command line. Every text is
 //! escaped: there is no way to write an element.
 
-use faultline_curriculum::glossary::{LINK_PREFIX, Term};
-use faultline_curriculum::{Block, Inline, Step, fragment};
+use faultline_lesson::glossary::{LINK_PREFIX, Term};
+use faultline_lesson::{Block, Inline, Step, fragment};
 use faultline_session::Session;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::picture::Stage;

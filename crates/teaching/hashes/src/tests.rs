@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use faultline_curriculum::hash_batch::{HashBatch, HashedBatch};
+use faultline_lesson::hash_batch::{HashBatch, HashedBatch};
 use faultline_run::ProgramError;
 use faultline_systems::sharding::known::KnownHash;
 use faultline_systems::sharding::quality::{NodeChange, Rebalance};

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use faultline_goals::expr::Expr;
-use faultline_goals::scope::Scope;
+use faultline_lesson::goals::expr::Expr;
+use faultline_lesson::goals::scope::Scope;
 use faultline_sim::Time;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line, Stretch, number};

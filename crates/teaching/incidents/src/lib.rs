@@ -1,7 +1,7 @@
 //! Incidents: lessons in which the learner is on call; see `docs/goals.md`.
 //!
 //! An incident has three parts, in which the learner diagnoses the cause, responds, and then tunes
-//! the system. Each is an ordinary [goal](faultline_goals). An [`Incident`] adds the monitoring: it
+//! the system. Each is an ordinary [goal](faultline_lesson::goals). An [`Incident`] adds the monitoring: it
 //! [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts, the timeline,
 //! the logs and the score for any moment. Since it only observes, nothing in `incident.toml` can
 //! script an outcome.
@@ -24,9 +24,9 @@ pub use post_mortem::PostMortem;
 pub use score::{Report, Score};
 pub use shift::{Entry, EntryKind, Health, Shift};
 
-use faultline_goals::Goal;
-use faultline_goals::expr::{Expr, Template};
-use faultline_goals::scope::Memory;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::goals::expr::{Expr, Template};
+use faultline_lesson::goals::scope::Memory;
 use faultline_run::Run;
 use faultline_sim::{Span, Time};
 use faultline_systems::Lab;

@@ -1,6 +1,6 @@
 //! The real outage behind an incident, and how the model differs from it.
 
-use faultline_curriculum::{Block, Inline, Link};
+use faultline_lesson::{Block, Inline, Link};
 use serde::{Deserialize, Serialize};
 
 /// The post-mortem that the last step of an incident shows.

@@ -1,7 +1,7 @@
 //! A *shift* is one run of an incident, as its monitoring sees it: samples, alerts, events and
 //! logs.
 
-use faultline_goals::scope::{Memory, Scope};
+use faultline_lesson::goals::scope::{Memory, Scope};
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
 use faultline_session::samples::first_difference;

@@ -30,7 +30,7 @@ mod thumbnail;
 use std::fmt::Display;
 use std::path::Path;
 
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_run::format::text;
 
 use disk::{Disk, Entry, FileSystem};

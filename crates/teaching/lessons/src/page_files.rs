@@ -26,9 +26,9 @@
 use std::collections::BTreeMap;
 
 use faultline_compiler::{Selection, as_shown, goals_of, incident_of, practice_of, sweeps_of};
-use faultline_curriculum::{Course, Lesson, plain};
+use faultline_lesson::test_runner::Specification;
+use faultline_lesson::{Course, Lesson, plain};
 use faultline_reader::search::Corpus;
-use faultline_suites::Specification;
 
 use crate::{Playgrounds, thumbnail};
 
@@ -182,7 +182,7 @@ fn previews(course: &Course) -> Vec<(&str, Preview<'_>, String)> {
         let system = &lesson.opening.system;
         let has_code = !lesson.opening.code.is_empty();
         let mut preview = preview(&lesson.title, system, lesson.has_protocol, has_code);
-        if faultline_curriculum::hash_use::needs_known_hashes(lesson) {
+        if faultline_lesson::hash_use::needs_known_hashes(lesson) {
             preview.1.push("known_hashes".to_owned());
         }
         let text = format!("{}\n{}", lesson.subtitle, narration.unwrap_or_default());

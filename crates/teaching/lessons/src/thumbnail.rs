@@ -1,9 +1,9 @@
 //! A lesson's picture on the home page.
 
 use faultline_compiler::still;
-use faultline_curriculum::thumbnail::{FILE, Thumbnail};
-use faultline_curriculum::{Course, Lesson};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
+use faultline_lesson::thumbnail::{FILE, Thumbnail};
+use faultline_lesson::{Course, Lesson};
 use faultline_view::display::{DisplayList, Point, Size};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::svg::{self, Description};

@@ -4,7 +4,7 @@
 
 use std::any::Any;
 
-use faultline_curriculum::puzzle::Puzzle;
+use faultline_lesson::puzzle::Puzzle;
 
 use crate::incident::briefing;
 use crate::panel::Panel;

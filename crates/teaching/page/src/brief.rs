@@ -11,7 +11,7 @@ mod work;
 
 use std::rc::Rc;
 
-use faultline_goals::Kind;
+use faultline_lesson::goals::Kind;
 
 use crate::activity::Activity;
 use crate::goal::{LessonGoals, release_stage, take_due_entry};

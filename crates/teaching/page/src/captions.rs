@@ -3,8 +3,8 @@
 
 mod main_events;
 
-use faultline_curriculum::Step;
-use faultline_curriculum::caption::Caption;
+use faultline_lesson::Step;
+use faultline_lesson::caption::Caption;
 use faultline_sim::Time;
 
 use crate::LessonState;

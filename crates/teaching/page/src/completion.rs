@@ -1,10 +1,9 @@
 //! The summary at the end of a lesson: whether it is complete, what the learner has achieved, and
 //! their place in the course. It reads the same progress as the home page, so the two agree.
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::MainPart;
-use faultline_curriculum::outline::{GoalOutline, LessonOutline};
-use faultline_curriculum::path::Path;
+use faultline_lesson::outline::{GoalOutline, LessonOutline};
+use faultline_lesson::path::Path;
+use faultline_lesson::{Lesson, MainPart};
 use faultline_storage::missed;
 use faultline_storage::progress::Standing;
 use faultline_storage::results::{GoalResult, Results};

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_curriculum::Step;
+use faultline_lesson::Step;
 use faultline_storage::progress::LessonProgress;
 
 use crate::panel::Panel;

@@ -5,8 +5,8 @@ mod hints;
 
 use std::rc::Rc;
 
-use faultline_curriculum::puzzle::Puzzle;
-use faultline_goals::{Goal, Kind};
+use faultline_lesson::goals::{Goal, Kind};
+use faultline_lesson::puzzle::Puzzle;
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sim::Time;

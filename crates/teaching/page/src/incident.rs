@@ -6,8 +6,8 @@ pub(crate) mod briefing;
 mod evidence;
 mod outcome;
 
-use faultline_goals::Kind;
 use faultline_incidents::{Incident, Report, Shift};
+use faultline_lesson::goals::Kind;
 use faultline_sim::Span;
 use faultline_storage::incidents;
 use faultline_view::Selection;

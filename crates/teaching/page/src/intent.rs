@@ -1,9 +1,9 @@
 //! The reader's requests. The stage, the diagram, the log, the charts and the inspector all send
 //! the same intents, which keeps them linked to each other.
 
-use faultline_curriculum::Check;
-use faultline_curriculum::puzzle::Puzzle;
 use faultline_experiments::Question;
+use faultline_lesson::Check;
+use faultline_lesson::puzzle::Puzzle;
 use faultline_reader::console::Staged;
 use faultline_run::{Action, Run};
 use faultline_view::Selection;

@@ -2,9 +2,9 @@
 
 mod onward;
 
-use faultline_curriculum::outline::GoalOutline;
-use faultline_curriculum::path::{Path, WHOLE_COURSE};
-use faultline_curriculum::{Course, Lesson, Step};
+use faultline_lesson::outline::GoalOutline;
+use faultline_lesson::path::{Path, WHOLE_COURSE};
+use faultline_lesson::{Course, Lesson, Step};
 use faultline_sharing::Address;
 use faultline_storage::bookmarks;
 use faultline_storage::progress::{LessonProgress, Progress};

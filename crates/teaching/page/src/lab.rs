@@ -7,7 +7,7 @@ mod run;
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use faultline_goals::{Kind, Line, Mark};
+use faultline_lesson::goals::{Kind, Line, Mark};
 use faultline_storage::progress::Standing;
 use faultline_storage::results::GoalResult;
 

@@ -1,6 +1,6 @@
 //! Reading the run or story in an address. The published site loads [`read`] on demand.
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_run::{LinkError, SavedComparison, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::question::Question;
-use faultline_curriculum::suite::Feedback;
 use faultline_experiments::{FindQuestion, Summarise};
+use faultline_lesson::question::Question;
+use faultline_lesson::suite::Feedback;
 use faultline_reader::walkthrough::Screens;
 use faultline_run::{Panes, Recorded, RecordingRequest};
 use faultline_storage::progress::Progress;

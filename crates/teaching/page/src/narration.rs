@@ -1,8 +1,8 @@
 //! The page's words about the stage: its heading, the text beneath it, and the main button.
 
-use faultline_curriculum::suite::Feedback;
-use faultline_curriculum::{Inline, Step, direction, sentences};
 use faultline_exports::html::unbroken;
+use faultline_lesson::suite::Feedback;
+use faultline_lesson::{Inline, Step, direction, sentences};
 use faultline_reader::walkthrough::Onward;
 
 use crate::LessonState;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_run::{Run, SavedComparison, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;

@@ -11,9 +11,9 @@ mod viewed;
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_curriculum::caption::Caption;
 use faultline_experiments::{Summarise, Summary};
-use faultline_goals::Subject;
+use faultline_lesson::caption::Caption;
+use faultline_lesson::goals::Subject;
 use faultline_session::{Search, SearchGoal, SearchResult, Session};
 use faultline_sim::Time;
 use faultline_view::mechanism::Focus;

@@ -5,8 +5,8 @@ mod words;
 
 use std::rc::Rc;
 
-use faultline_curriculum::{Inline, Lesson, Step};
-use faultline_goals::Subject as Target;
+use faultline_lesson::goals::Subject as Target;
+use faultline_lesson::{Inline, Lesson, Step};
 use faultline_practice::{Problem, typed};
 use faultline_sim::Time;
 use faultline_storage::practice::Record;

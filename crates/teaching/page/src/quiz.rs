@@ -1,9 +1,9 @@
 //! A learner's closing questions: which are due, and the two tries at each.
 
-use faultline_curriculum::MainPart;
-use faultline_curriculum::option_order::review_order;
-use faultline_curriculum::outline::LessonOutline;
-use faultline_curriculum::question::Question;
+use faultline_lesson::MainPart;
+use faultline_lesson::option_order::review_order;
+use faultline_lesson::outline::LessonOutline;
+use faultline_lesson::question::Question;
 use faultline_storage::results::Results;
 
 /// A question may have only three options, so a third try would leave no choice.

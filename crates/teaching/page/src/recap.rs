@@ -1,9 +1,8 @@
 //! A lesson's recap. At the end of the main part it leaves out the optional steps' points, which
 //! are often the answers to their goals.
 
-use faultline_curriculum::MainPart;
-use faultline_curriculum::glossary::Term;
-use faultline_curriculum::{Block, Inline, Lesson, Step, direction, plain, sentences};
+use faultline_lesson::glossary::Term;
+use faultline_lesson::{Block, Inline, Lesson, MainPart, Step, direction, plain, sentences};
 
 /// An author puts this, in bold, before what only the optional steps teach.
 const OPTIONAL_PART_MARKER: &str = "Going deeper";

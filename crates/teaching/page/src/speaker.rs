@@ -3,9 +3,9 @@
 
 mod stopwatch;
 
-use faultline_curriculum::question::Question;
-use faultline_curriculum::{Block, Step};
 use faultline_exports::html;
+use faultline_lesson::question::Question;
+use faultline_lesson::{Block, Step};
 use faultline_reader::walkthrough::Onward;
 use faultline_sim::Status;
 use faultline_view::View;
@@ -15,12 +15,11 @@ use faultline_view::svg::{self, escaped};
 use faultline_view::theme::Theme;
 use serde::{Deserialize, Serialize};
 
-use crate::LessonState;
 use crate::keys::Press;
 use crate::panel::Panel;
-use crate::recap;
 use crate::state::Slide;
 use crate::vote::VoteCue;
+use crate::{LessonState, recap};
 pub use stopwatch::Stopwatch;
 
 /// The stage in the speaker view, in pixels.

@@ -15,7 +15,7 @@ mod status;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_reader::walkthrough::Walkthrough;
 use faultline_session::Session;
 

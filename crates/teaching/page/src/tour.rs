@@ -1,10 +1,10 @@
 //! The home page's tour: which lessons it shows, and the live demonstration of one of them on the
 //! stage.
 
-use faultline_curriculum::Course;
-use faultline_curriculum::outline::Outline;
 use faultline_experiments::demo::{Answerer, DEMOS, Demo, Move};
-use faultline_goals::Subject;
+use faultline_lesson::Course;
+use faultline_lesson::goals::Subject;
+use faultline_lesson::outline::Outline;
 use faultline_run::RunError;
 use faultline_session::Session;
 use faultline_systems::{Lab, SystemInfo};

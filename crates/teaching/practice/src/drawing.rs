@@ -3,11 +3,11 @@
 
 use std::ops::RangeInclusive;
 
-use faultline_goals::deciding::{self, Choice};
-use faultline_goals::draw::{DrawError, Drawn, fill_exact, time};
-use faultline_goals::expr::{Bindings, Expr, Value};
-use faultline_goals::scope::{Memory, Scope};
-use faultline_goals::{Goal, Terms};
+use faultline_lesson::goals::deciding::{self, Choice};
+use faultline_lesson::goals::draw::{DrawError, Drawn, fill_exact, time};
+use faultline_lesson::goals::expr::{Bindings, Expr, Value};
+use faultline_lesson::goals::scope::{Memory, Scope};
+use faultline_lesson::goals::{Goal, Terms};
 use faultline_run::{Run, RunError};
 use faultline_sim::{Fingerprint, Purpose, Stream, Time};
 use faultline_systems::{Lab, SystemInfo, Values};

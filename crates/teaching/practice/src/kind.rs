@@ -1,7 +1,7 @@
 //! A kind of problem, as `faultline-compiler` makes it from `practice.toml`.
 
-use faultline_goals::draw::{Draw, Repeated};
-use faultline_goals::expr::{Expr, Template};
+use faultline_lesson::goals::draw::{Draw, Repeated};
+use faultline_lesson::goals::expr::{Expr, Template};
 use faultline_view::arrangement::Shown;
 use serde::{Deserialize, Serialize};
 

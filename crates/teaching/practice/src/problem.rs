@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::Course;
-use faultline_goals::deciding::Choice;
-use faultline_goals::expr::Value;
-use faultline_goals::{Board, Goal, Terms};
+use faultline_lesson::Course;
+use faultline_lesson::goals::deciding::Choice;
+use faultline_lesson::goals::expr::Value;
+use faultline_lesson::goals::{Board, Goal, Terms};
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sim::{Fingerprint, Time};

@@ -22,8 +22,8 @@ mod vocabulary;
 
 use std::collections::VecDeque;
 
-use faultline_curriculum::{Course, Lesson};
 use faultline_input::nearest::did_you_mean;
+use faultline_lesson::{Course, Lesson};
 use faultline_run::RunError;
 use faultline_session::Session;
 use faultline_sim::Span;

@@ -3,7 +3,7 @@
 //! The build draws the figure's still and the page draws every later frame. Both use
 //! [`Figure::paint`], so nothing shifts when the figure becomes interactive.
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_run::{Panes, Run, RunError};
 use faultline_session::{Session, fitted_to_cluster};
 use faultline_sharing::Address;

@@ -1,11 +1,11 @@
 //! A lesson on paper, as HTML that `static/page/handout.css` lays out.
 
-use faultline_curriculum::direction::isolated;
-use faultline_curriculum::question::Question;
-use faultline_curriculum::sentences::plain_question;
-use faultline_curriculum::{Block, Lesson, Step};
 use faultline_exports::html::{self, blocks, element, inlines};
-use faultline_goals::{Goal, Kind};
+use faultline_lesson::direction::isolated;
+use faultline_lesson::goals::{Goal, Kind};
+use faultline_lesson::question::Question;
+use faultline_lesson::sentences::plain_question;
+use faultline_lesson::{Block, Lesson, Step};
 use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_view::arrangement::Shown;

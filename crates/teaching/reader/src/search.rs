@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use faultline_curriculum::glossary::Term;
-use faultline_curriculum::words::{has_phrase, stems};
-use faultline_curriculum::{Block, Course, Lesson, plain};
+use faultline_lesson::glossary::Term;
+use faultline_lesson::words::{has_phrase, stems};
+use faultline_lesson::{Block, Course, Lesson, plain};
 use serde::{Deserialize, Serialize};
 
 /// Words that are ignored in a query, unless it has no others.

@@ -1,8 +1,8 @@
 //! The traits through which goals and puzzles evaluate a session.
 
-use faultline_curriculum::puzzle::{Attempt, Puzzle, PuzzleSession};
-use faultline_goals::game::GoalSession;
-use faultline_goals::judge_puzzle;
+use faultline_lesson::goals::game::GoalSession;
+use faultline_lesson::goals::judge_puzzle;
+use faultline_lesson::puzzle::{Attempt, Puzzle, PuzzleSession};
 use faultline_run::{Run, RunError};
 use faultline_sim::Time;
 use faultline_systems::{Lab, SystemInfo};

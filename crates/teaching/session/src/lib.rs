@@ -34,7 +34,7 @@ mod titles;
 
 use std::rc::Rc;
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_run::error::listed;
 use faultline_run::outcome::SeedResult;
 use faultline_run::placing::{self, Placed, Refusal, SessionPane, place_on};

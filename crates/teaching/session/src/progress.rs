@@ -1,6 +1,6 @@
 //! A learner's progress through the steps of a lesson.
 
-use faultline_curriculum::{Check, Found, Readings, Step};
+use faultline_lesson::{Check, Found, Readings, Step};
 use faultline_run::{Panes, Run, RunError};
 use faultline_sim::Span;
 
@@ -28,7 +28,7 @@ impl Session {
             .unwrap_or_default()
     }
 
-    /// The id of the step, or of the [challenge](faultline_goals), that the learner is at.
+    /// The id of the step, or of the [challenge](faultline_lesson::goals), that the learner is at.
     pub fn step_id(&self) -> &str {
         match self.steps().first() {
             Some(first) if self.run.step.is_empty() => &first.id,

@@ -1,6 +1,6 @@
 //! Seeking event by event until something notable happens or a condition holds.
 
-use faultline_curriculum::{Check, Found, Readings};
+use faultline_lesson::{Check, Found, Readings};
 use faultline_sim::Time;
 use faultline_systems::{LogEntry, PropertyReport, PropertyState};
 

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use faultline_curriculum::staging::Staging;
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::staging::Staging;
 use faultline_sim::Time;
 use faultline_view::View;
 use faultline_view::arrangement::Shown;

@@ -15,7 +15,7 @@
 
 use std::fmt;
 
-use faultline_curriculum::{Lesson, fragment};
+use faultline_lesson::{Lesson, fragment};
 use faultline_run::format::SavedRun;
 use faultline_run::format::v0::Openings;
 use faultline_run::{
@@ -95,7 +95,7 @@ impl Address {
         part_of(fragment, "sweep=")
     }
 
-    /// The code of a test's [feedback](faultline_curriculum::suite::Feedback) in a fragment, if
+    /// The code of a test's [feedback](faultline_lesson::suite::Feedback) in a fragment, if
     /// any.
     pub fn test_in(fragment: &str) -> Option<&str> {
         part_of(fragment, "test=")

@@ -2,8 +2,8 @@
 
 use std::io::{Cursor, Read};
 
-use faultline_curriculum::{Course, Lesson};
-use faultline_parser::{Files, MAX_FILE_BYTES};
+use faultline_lesson::parser::{Files, MAX_FILE_BYTES};
+use faultline_lesson::{Course, Lesson};
 use faultline_run::format::text;
 use zip::ZipArchive;
 

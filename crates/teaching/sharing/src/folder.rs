@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use faultline_curriculum::{Block, Course, Lesson, Step, plain};
-use faultline_parser::folder::{self, COURSE_FILE, STARTER};
-use faultline_parser::write::{field, literal, run_table, staging_keys};
-use faultline_parser::{Diagnostics, Files, manifest, prose, rules};
+use faultline_lesson::parser::folder::{self, COURSE_FILE, STARTER};
+use faultline_lesson::parser::write::{field, literal, run_table, staging_keys};
+use faultline_lesson::parser::{Diagnostics, Files, manifest, prose, rules};
+use faultline_lesson::{Block, Course, Lesson, Step, plain};
 use faultline_run::LinkError;
 use faultline_session::is_protocol;
 use faultline_systems::protocol::FILE as PROTOCOL;

@@ -4,7 +4,7 @@
 
 mod stored;
 
-use faultline_curriculum::{
+use faultline_lesson::{
     Block, Inline, Lesson, MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE, Step, text_problem,
 };
 use faultline_run::{Action, LinkError, Run};

@@ -1,7 +1,7 @@
 //! The Markdown with which a story is written as a lesson folder. A [`Story`](crate::Story) itself
 //! has only the plain texts that its links hold.
 
-use faultline_curriculum::staging::Staging;
+use faultline_lesson::staging::Staging;
 
 /// A story's texts, as its lesson folder has them.
 #[derive(Clone, Debug, Default)]

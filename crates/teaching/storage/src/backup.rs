@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_curriculum::{Course, Lesson, Step};
+use faultline_lesson::{Course, Lesson, Step};
 use faultline_run::format::progress_file::{LessonSteps, progress_file, read_progress_file};
 use faultline_runtime::text::shortened;
 use serde::Deserialize;

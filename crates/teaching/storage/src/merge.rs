@@ -1,7 +1,7 @@
 //! Adds a value from a backup, or a recovered one, to what the store holds.
 
 use faultline_attempts::Puzzles;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::designs::{Design, Designs};
 use faultline_sharing::Story;
 

@@ -1,9 +1,9 @@
 //! Questions that a learner answered wrongly in an instructor's edited copy of a lesson. They are
 //! not in the course, and the copy's link may be lost, so each is stored in full for the review.
 
-use faultline_curriculum::question::Question;
-use faultline_curriculum::sentences::PART_BREAK;
-use faultline_curriculum::{MAX_OPTIONS, Step, plain};
+use faultline_lesson::question::Question;
+use faultline_lesson::sentences::PART_BREAK;
+use faultline_lesson::{MAX_OPTIONS, Step, plain};
 use faultline_run::is_name;
 use serde::{Deserialize, Serialize};
 

@@ -8,7 +8,7 @@ mod first_course;
 
 use std::fmt;
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 
 /// The name under which progress is kept.
 pub const KEY: &str = "faultline.progress";
@@ -298,7 +298,7 @@ mod tests {
 
     #[test]
     fn a_finished_lesson_stays_finished_when_it_gains_steps() {
-        let step = |id: &str| faultline_curriculum::Step {
+        let step = |id: &str| faultline_lesson::Step {
             id: id.to_owned(),
             ..Default::default()
         };

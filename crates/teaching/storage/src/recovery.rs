@@ -1,7 +1,7 @@
 //! Stored values that could not be read are kept under `<key>.unreadable`, until a release can read
 //! them.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 
 use crate::merge::{Merged, merge};
 use crate::progress::{self, Progress};

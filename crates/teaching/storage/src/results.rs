@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::fmt;
 
 use faultline_attempts::Puzzles;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Run;
 use faultline_sharing::Address;
 

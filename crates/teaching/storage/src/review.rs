@@ -1,7 +1,7 @@
 //! A learner's results across a course: what is solved, and what deserves another try.
 
-use faultline_curriculum::outline::{GoalOutline, LessonOutline, Outline};
-use faultline_curriculum::question::Question;
+use faultline_lesson::outline::{GoalOutline, LessonOutline, Outline};
+use faultline_lesson::question::Question;
 
 use crate::results::{GoalResult, Results};
 use crate::{Store, missed};

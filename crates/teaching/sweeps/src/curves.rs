@@ -5,8 +5,8 @@
 
 use std::sync::OnceLock;
 
-use faultline_curriculum::fragment;
-use faultline_curriculum::theory::prediction;
+use faultline_lesson::fragment;
+use faultline_lesson::theory::prediction;
 use faultline_run::{LinkError, RecordingPane, RecordingRequest, Run};
 use faultline_session::fitted_to_cluster;
 use faultline_systems::theory::Prediction;

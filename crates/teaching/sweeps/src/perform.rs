@@ -2,7 +2,7 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Engine, RecordingRequest};
 use faultline_session::Session;
 use faultline_sim::Time;

@@ -1,7 +1,7 @@
 //! A sweep's plan: the runs to perform and the metric to plot, as plain data.
 
-use faultline_curriculum::text_problem;
 use faultline_input::nearest::did_you_mean;
+use faultline_lesson::text_problem;
 use faultline_run::error::listed;
 use faultline_run::{Panes, Run, TimedCommand, with_overrides};
 use faultline_systems::design::names_near;

@@ -3,8 +3,8 @@
 //! Running the figures takes seconds for each lesson. They stay the same when a sentence is
 //! reworded, and when the lesson is put into a course with another title or other lessons.
 
-use faultline_curriculum::{Inline, Lesson, Step};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
+use faultline_lesson::{Inline, Lesson, Step};
 use serde::{Deserialize, Serialize};
 
 use crate::parts::{Part, Still};

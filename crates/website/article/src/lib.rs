@@ -19,9 +19,9 @@ mod text;
 mod wording;
 
 use faultline_compiler::{Selection, briefs_about, incidents_about};
-use faultline_curriculum::Lesson;
-use faultline_goals::Goal;
-use faultline_parser::{Diagnostic, Files};
+use faultline_lesson::Lesson;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::parser::{Diagnostic, Files};
 
 pub use page::Edition;
 #[doc(hidden)]

@@ -7,8 +7,8 @@ mod figure;
 mod paths;
 mod prose;
 
-use faultline_curriculum::{Course, Lesson};
 use faultline_exports::html;
+use faultline_lesson::{Course, Lesson};
 use faultline_sharing::menu;
 use faultline_view::svg::escaped;
 

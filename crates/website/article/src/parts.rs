@@ -1,7 +1,7 @@
 //! The parts that make up an article.
 
-use faultline_curriculum::{Block, Inline};
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::{Block, Inline};
 use faultline_reader::figure::Figure;
 use faultline_run::Run;
 use faultline_sweeps::Plan;

@@ -1,13 +1,13 @@
 //! `article.toml`: an author's settings for a lesson's article.
 
-use faultline_curriculum::Lesson;
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::{Diagnostic, Files};
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::{Diagnostic, Files};
 use faultline_sim::Time;
 use faultline_systems::text::shortened;
 
-pub use faultline_parser::article_file::{Plan, Shows, StepPlan, path};
-pub use faultline_parser::manifest::Text;
+pub use faultline_lesson::parser::article_file::{Plan, Shows, StepPlan, path};
+pub use faultline_lesson::parser::manifest::Text;
 
 /// The least and the greatest height of a picture, in pixels.
 pub const HEIGHTS: (u16, u16) = (160, 700);

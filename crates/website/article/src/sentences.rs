@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_curriculum::{Inline, plain, sentences};
+use faultline_lesson::{Inline, plain, sentences};
 
 /// The text within a range of bytes of its plain words.
 fn slice(text: &[Inline], range: Range<usize>) -> Vec<Inline> {

@@ -2,7 +2,7 @@
 
 use faultline_compiler::screens::views;
 use faultline_compiler::stops::{Stops, StopsError, amount};
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_reader::figure::Figure;
 use faultline_run::{Panes, Run};
 use faultline_session::{Session, fitted_to_cluster};

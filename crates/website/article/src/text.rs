@@ -1,6 +1,6 @@
 //! An article as plain text, for proofreading.
 
-use faultline_curriculum::{Block, Inline, plain};
+use faultline_lesson::{Block, Inline, plain};
 
 use crate::Article;
 use crate::parts::{Part, Scene};

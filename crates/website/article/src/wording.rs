@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_curriculum::{Block, Inline, plain};
+use faultline_lesson::{Block, Inline, plain};
 
 use crate::plan::{Plan, Text};
 use crate::{directions, sentences};

@@ -5,8 +5,8 @@ use std::sync::OnceLock;
 
 use faultline_article::Edition;
 use faultline_compiler::{Selection, edits_of, wants_no_solutions};
-use faultline_curriculum::{Course, Lesson};
 use faultline_edits::Edits;
+use faultline_lesson::{Course, Lesson};
 use faultline_lessons::{Playgrounds, page_files, playgrounds};
 use faultline_run::{RunError, Runner};
 use faultline_systems::text::listed;

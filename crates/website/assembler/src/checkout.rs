@@ -15,7 +15,7 @@
 use std::path::Path;
 
 use faultline_compiler::Selection;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_lessons::disk::Disk;
 use faultline_lessons::read_folder_on;
 

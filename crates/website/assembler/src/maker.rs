@@ -1,8 +1,8 @@
 //! Makes tapes, stills and articles, unless they are in the cache.
 
 use faultline_article::{Article, Edition, Solutions, sources_of};
-use faultline_curriculum::Lesson;
-use faultline_parser::Files;
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::Files;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
 
 use crate::cache::{self, Cache};

@@ -18,7 +18,7 @@ pub(crate) mod snapshot;
 mod still;
 
 use faultline_compiler::{Selection, offered_slider};
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_run::Engine;
 use faultline_session::Session;
 use serde::Serialize;

@@ -11,7 +11,7 @@ mod goals;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_curriculum::{Block, Course, Inline, Lesson};
+use faultline_lesson::{Block, Course, Inline, Lesson};
 use faultline_lessons::Playgrounds;
 use faultline_run::Runner;
 

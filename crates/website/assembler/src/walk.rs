@@ -3,7 +3,7 @@
 //! No request depends on the answer to an earlier one, so they are all known without the engine. A
 //! server can therefore list every tape at once, and record each on demand.
 
-use faultline_curriculum::{Course, Lesson, Step};
+use faultline_lesson::{Course, Lesson, Step};
 use faultline_run::{RecordingRequest, RunError};
 use faultline_session::{Session, playground};
 

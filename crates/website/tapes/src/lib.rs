@@ -7,7 +7,7 @@ use std::error::Error;
 
 pub use faultline_assembler::tape::{INDEX, read, short_hash};
 use faultline_assembler::{tape, walk};
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
 use faultline_script::{Limits, Python};
 

@@ -2,7 +2,7 @@
 //! the causes, actions or settings to choose from.
 
 use faultline_exports::html::unbroken;
-use faultline_goals::{Board, Kind, Offer};
+use faultline_lesson::goals::{Board, Kind, Offer};
 use faultline_page::goal::ActiveGoal;
 use yew::prelude::*;
 

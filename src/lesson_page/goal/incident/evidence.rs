@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_exports::html::unbroken;
-use faultline_goals::Kind;
 use faultline_incidents::{Entry, EntryKind, Level, LogLine, Reading};
+use faultline_lesson::goals::Kind;
 use faultline_page::Message;
 use faultline_page::incident::{Evidence, EvidenceTab};
 use faultline_view::theme::Theme;

@@ -2,7 +2,7 @@
 //! brief's terms, the scores or a part's settings.
 
 use faultline_exports::html::unbroken;
-use faultline_goals::{Line, Mark};
+use faultline_lesson::goals::{Line, Mark};
 use faultline_page::brief::{BriefMessage, Panel, ScoreRow};
 use faultline_page::goal::Author;
 use faultline_page::studio::StudioMessage;

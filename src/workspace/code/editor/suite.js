@@ -1,4 +1,4 @@
-// An exercise's tests and their results, as `Specification` and `Results` in crates/teaching/suites write them.
+// An exercise's tests and their results, as `Specification` and `Results` in crates/teaching/lesson/src/test_runner write them.
 
 /** @typedef {"passed" | "undecided" | "failed"} Verdict */
 /** @typedef {"error" | "safety" | "liveness" | "efficiency" | "goal"} Kind */
@@ -23,7 +23,7 @@
  * @property {{ function: string, line: number }[]} traceback
  * @property {[string, string][]} schedule
  * @property {string | null} link
- * @property {object} [evidence] Where it can be seen; see `Evidence` in crates/teaching/curriculum.
+ * @property {object} [evidence] Where it can be seen; see `Evidence` in crates/teaching/lesson.
  */
 /**
  * @typedef {object} Row

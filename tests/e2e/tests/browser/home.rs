@@ -3,8 +3,8 @@
 use std::fs;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_curriculum::question::Question;
 use faultline_e2e::{Page, Visit, visit};
+use faultline_lesson::question::Question;
 use serde_json::json;
 
 use super::support::course::{self, COURSE, checkout};

@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_curriculum::{Lesson, Step};
 use faultline_e2e::{Page, Visit, visit};
+use faultline_lesson::{Lesson, Step};
 use serde_json::Value;
 
 use super::code::{editor_text, paste, run_by_keys, until_editor_has};

@@ -1,10 +1,10 @@
 //! The exercises on quorums, hashing, balancing and rate limiting, beyond what the lint runs.
 
-use faultline_curriculum::specimen::Role;
-use faultline_curriculum::suite::{Options, Verdict};
+use faultline_lesson::specimen::Role;
+use faultline_lesson::suite::{Options, Verdict};
+use faultline_lesson::test_runner::Testing;
 use faultline_run::recording::{RecordingPane, RecordingRequest};
 use faultline_sim::Time;
-use faultline_suites::Testing;
 use faultline_systems::Lab;
 use faultline_systems::testing::{is_violated, number, seek};
 

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Engine as _, ProgramError, Recorded, Run, TimedCommand};
 use faultline_script::{Limits, Python};
 use faultline_session::Session;

@@ -2,7 +2,7 @@
 //! part.
 
 use faultline_compiler::{compile, lint};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_view::arrangement::Shown;
 
 use crate::lessons::engine;

@@ -8,9 +8,9 @@ mod streaming;
 
 use faultline_attempts::{Headless, PlayError};
 use faultline_compiler::{compile, goals_of};
-use faultline_curriculum::Course;
-use faultline_goals::{Board, Goal};
-use faultline_parser::Files;
+use faultline_lesson::Course;
+use faultline_lesson::goals::{Board, Goal};
+use faultline_lesson::parser::Files;
 use faultline_run::Run;
 use faultline_script::Python;
 

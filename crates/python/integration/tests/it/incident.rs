@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use faultline_attempts::{Headless, Input, Play};
 use faultline_compiler::{compile, goals_of, incident_of, incidents_about, lint};
-use faultline_curriculum::Course;
-use faultline_goals::Goal;
 use faultline_incidents::{EntryKind, Health, Incident, Level, benchmarks};
-use faultline_parser::Files;
+use faultline_lesson::Course;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::parser::Files;
 use faultline_run::Engine;
 use faultline_script::Python;
 use faultline_session::Session;

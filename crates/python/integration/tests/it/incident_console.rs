@@ -2,8 +2,8 @@
 
 use faultline_attempts::Headless;
 use faultline_compiler::{goals_of, incident_of};
-use faultline_goals::Mark;
 use faultline_incidents::{Incident, Shift};
+use faultline_lesson::goals::Mark;
 use faultline_sim::Time;
 use faultline_view::chart::number;
 

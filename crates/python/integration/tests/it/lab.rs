@@ -1,6 +1,6 @@
 //! Nodes that run a learner's program: the lessons' solutions under faults, and wrong programs.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Engine as _, Run};
 use faultline_script::{Limits, Python};
 use faultline_session::Session;

@@ -1,6 +1,6 @@
 //! Lab nodes written as subclasses of `faultline.Node`.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Engine as _, Panes, Run, TimedCommand};
 use faultline_script::{Limits, Python};
 use faultline_session::Session;

@@ -1,7 +1,7 @@
 //! Every playground's scenarios run as they are written, and its toolbar names what exists.
 
 use faultline_compiler::screens;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Run;
 use faultline_session::{Session, playground};
 use faultline_sim::{Span, Time};

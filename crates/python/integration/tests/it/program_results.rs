@@ -1,6 +1,6 @@
 //! The charts and the latest events of the systems that run Python.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Run;
 use faultline_session::{Session, playground};
 use faultline_systems::{Lab, hosted};

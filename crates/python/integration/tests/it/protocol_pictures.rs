@@ -1,6 +1,6 @@
 //! A protocol's drawings with `show()`, `@stage` and `@message_style`.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Engine as _, Run};
 use faultline_session::Session;
 use faultline_systems::hosted;

@@ -1,6 +1,6 @@
 //! `@fold`, the cluster's queries and `RegisterHistory` agree with rereading the whole history.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_systems::hosted;

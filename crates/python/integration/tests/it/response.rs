@@ -2,8 +2,8 @@
 
 use faultline_attempts::Headless;
 use faultline_compiler::goals_of;
-use faultline_curriculum::Course;
-use faultline_goals::{Board, Goal};
+use faultline_lesson::Course;
+use faultline_lesson::goals::{Board, Goal};
 use faultline_run::{Panes, TimedCommand};
 use faultline_testing::seeds;
 

@@ -1,6 +1,6 @@
 //! A saved fingerprint is the one that a replay gives, wherever the cursor was.
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_run::{Engine as _, Run, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::{Story, StoryStep};

@@ -1,7 +1,7 @@
 //! Runs with a program over many seeds: the engine's outcome for each seed equals that of recording
 //! and playing its run.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Engine as _, RecordingRequest, Run, TimedCommand};
 use faultline_script::{Limits, Python};
 use faultline_session::Session;

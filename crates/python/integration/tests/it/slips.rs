@@ -3,13 +3,13 @@
 
 use std::fs;
 
-use faultline_curriculum::Course;
-use faultline_curriculum::specimen::Role;
-use faultline_curriculum::suite::{Options, Report, Suite, Verdict};
+use faultline_lesson::Course;
+use faultline_lesson::specimen::Role;
+use faultline_lesson::suite::{Options, Report, Suite, Verdict};
+use faultline_lesson::test_runner::Testing;
 use faultline_run::Engine as _;
 use faultline_run::slip::Confidence;
 use faultline_script::{HashRunner, Source};
-use faultline_suites::Testing;
 use faultline_systems::sharding;
 use faultline_tapes::engine;
 

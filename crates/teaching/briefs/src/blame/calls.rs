@@ -1,7 +1,7 @@
 //! Explains broken promises about calls to dependencies: calls that were skipped or repeated, and
 //! charges for payments that failed.
 
-use faultline_goals::expr::Expr;
+use faultline_lesson::goals::expr::Expr;
 use faultline_runtime::text::{counted, grouped};
 use faultline_runtime::{Lab, Value};
 use faultline_sim::Time;

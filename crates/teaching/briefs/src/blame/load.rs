@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use faultline_goals::expr::{Expr, Function};
+use faultline_lesson::goals::expr::{Expr, Function};
 use faultline_runtime::text::counted;
 use faultline_runtime::{Lab, Value};
 use faultline_sim::Time;

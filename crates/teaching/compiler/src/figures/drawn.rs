@@ -1,8 +1,8 @@
 //! Checks that the measurements in a step's headline and narration appear in its picture. This
 //! applies only to lessons with `format = 5`.
 
-use faultline_curriculum::Step;
-use faultline_parser::manifest::StepEntry;
+use faultline_lesson::Step;
+use faultline_lesson::parser::manifest::StepEntry;
 
 use super::{Number, Unit, given_texts, numbers};
 use crate::mentions::visible_text;

@@ -15,8 +15,8 @@ pub use changes::solution_in_words;
 pub(super) use proof::prove;
 pub use search::Trick;
 
-use faultline_curriculum::{Lesson, Link};
-use faultline_parser::{Diagnostics, Files};
+use faultline_lesson::parser::{Diagnostics, Files};
+use faultline_lesson::{Lesson, Link};
 
 use super::file::{Entry, TermsEntry};
 use super::links::{check_lessons, link_to};

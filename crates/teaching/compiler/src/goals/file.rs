@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use faultline_goals::deciding::Choice;
-use faultline_goals::moves::Verb;
-use faultline_parser::manifest::{CommandEntry, RunEntry, Scalar, Settings, Text};
+use faultline_lesson::goals::deciding::Choice;
+use faultline_lesson::goals::moves::Verb;
+use faultline_lesson::parser::manifest::{CommandEntry, RunEntry, Scalar, Settings, Text};
 use faultline_view::arrangement::Shown;
 use serde::Deserialize;
 use toml::Spanned;

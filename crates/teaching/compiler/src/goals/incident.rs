@@ -9,11 +9,11 @@ mod values;
 pub(super) use proof::prove;
 pub(super) use response::adapt;
 
-use faultline_curriculum::{Lesson, Link};
-use faultline_goals::Goal;
 use faultline_incidents::Incident;
-use faultline_parser::folder::INCIDENT;
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::goals::Goal;
+use faultline_lesson::parser::folder::INCIDENT;
+use faultline_lesson::parser::{Diagnostics, Files, Source};
+use faultline_lesson::{Lesson, Link};
 
 use super::goals_of;
 use super::links::{check_lessons, link_to};

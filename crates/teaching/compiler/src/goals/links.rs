@@ -1,9 +1,9 @@
 //! Links from an incident's post-mortem or a brief's debrief to other lessons, and back.
 
-use faultline_curriculum::Link;
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::manifest::Text;
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::Link;
+use faultline_lesson::parser::manifest::Text;
+use faultline_lesson::parser::{Diagnostics, Files, Source};
 
 use crate::Selection;
 

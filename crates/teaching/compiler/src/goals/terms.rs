@@ -2,15 +2,15 @@
 
 use std::ops::Range;
 
-use faultline_goals::checklist::{Checklist, Item, When};
-use faultline_goals::diagnosing::Cause;
-use faultline_goals::expr::Expr;
-use faultline_goals::moves::{Grant, Rule};
-use faultline_goals::tuning::{self, Plot, Setting, Trial};
-use faultline_goals::variants::Variants;
-use faultline_goals::{Goal, MAX_MOVES, Terms, breaking, deciding};
-use faultline_parser::manifest::{self, Settings, Text};
-use faultline_parser::rules::MAX_BUTTON;
+use faultline_lesson::goals::checklist::{Checklist, Item, When};
+use faultline_lesson::goals::diagnosing::Cause;
+use faultline_lesson::goals::expr::Expr;
+use faultline_lesson::goals::moves::{Grant, Rule};
+use faultline_lesson::goals::tuning::{self, Plot, Setting, Trial};
+use faultline_lesson::goals::variants::Variants;
+use faultline_lesson::goals::{Goal, MAX_MOVES, Terms, breaking, deciding};
+use faultline_lesson::parser::manifest::{self, Settings, Text};
+use faultline_lesson::parser::rules::MAX_BUTTON;
 use faultline_run::{Run, TimedCommand, is_name};
 use faultline_sim::Time;
 use faultline_systems::Values;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_parser::manifest::{Scalar, Settings};
-use faultline_parser::{Files, Source};
+use faultline_lesson::parser::manifest::{Scalar, Settings};
+use faultline_lesson::parser::{Files, Source};
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag};
 use serde::Deserialize;
 use toml::Value;
@@ -135,9 +135,9 @@ impl<'a> Lesson<'a> {
 }
 
 /// Converts the fields of a check that are needed to evaluate it.
-pub fn check(entry: &toml::Table) -> Option<faultline_curriculum::Check> {
+pub fn check(entry: &toml::Table) -> Option<faultline_lesson::Check> {
     let text = |name| entry.get(name).and_then(Value::as_str).map(str::to_owned);
-    Some(faultline_curriculum::Check {
+    Some(faultline_lesson::Check {
         pane: text("pane").unwrap_or_default(),
         metric: text("metric")?,
         is: entry.get("is")?.clone().try_into().ok()?,

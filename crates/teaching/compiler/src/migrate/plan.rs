@@ -1,9 +1,9 @@
 //! Plays an old lesson by the old rules, and works out the steps that lead through the same runs.
 
-use faultline_curriculum::{Course, Readings};
-use faultline_parser::MAX_STEPS_PER_LESSON;
-use faultline_parser::folder::{OLD_SOLUTION as SOLUTION, OLD_STARTER as STARTER};
-use faultline_parser::manifest::plain;
+use faultline_lesson::parser::MAX_STEPS_PER_LESSON;
+use faultline_lesson::parser::folder::{OLD_SOLUTION as SOLUTION, OLD_STARTER as STARTER};
+use faultline_lesson::parser::manifest::plain;
+use faultline_lesson::{Course, Readings};
 use faultline_run::format::v0::let_phase_override_defaults;
 use faultline_run::{Action, Engine, Pane, Panes, Run, TimedCommand, with_overrides};
 use faultline_session::Session;

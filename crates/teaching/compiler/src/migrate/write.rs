@@ -1,9 +1,9 @@
 //! Writes the files of a converted lesson.
 
-use faultline_curriculum::{MAX_OPTION, MAX_SENTENCE, MAX_TITLE};
-use faultline_parser::prose::MAX_EVENT;
-use faultline_parser::rules::{MAX_BUTTON, MAX_FAILURES};
-use faultline_parser::write::{field, literal, run_table};
+use faultline_lesson::parser::prose::MAX_EVENT;
+use faultline_lesson::parser::rules::{MAX_BUTTON, MAX_FAILURES};
+use faultline_lesson::parser::write::{field, literal, run_table};
+use faultline_lesson::{MAX_OPTION, MAX_SENTENCE, MAX_TITLE};
 use faultline_run::Action;
 use pulldown_cmark::{Event, Parser, TagEnd};
 use toml::{Table, Value};

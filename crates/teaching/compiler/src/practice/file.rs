@@ -1,6 +1,6 @@
 //! The layout of `practice.toml`. Unknown names are refused.
 
-use faultline_parser::manifest::{Scalar, Settings, Text};
+use faultline_lesson::parser::manifest::{Scalar, Settings, Text};
 use faultline_view::arrangement::Shown;
 use serde::Deserialize;
 use toml::Spanned;

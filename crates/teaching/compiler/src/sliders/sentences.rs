@@ -1,8 +1,8 @@
 //! Works out what a step's slider says at each of its stops, for lint and for its author to read.
 
-use faultline_curriculum::Course;
-use faultline_curriculum::slider::Slider;
 use faultline_experiments::{Comparison, Outcome, Sentence, StepWording, checked_sentence};
+use faultline_lesson::Course;
+use faultline_lesson::slider::Slider;
 use faultline_run::{Engine, Panes, Run};
 use faultline_session::Session;
 use faultline_sim::Time;

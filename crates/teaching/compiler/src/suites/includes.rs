@@ -3,9 +3,9 @@
 //!
 //! They are copied into the suite, so whatever runs or shows a suite need not know about stages.
 
-use faultline_curriculum::suite::{Requirement, SEARCH, Scenario, Suite};
+use faultline_lesson::suite::{Requirement, SEARCH, Scenario, Suite};
+use faultline_lesson::test_runner::is_exploration;
 use faultline_run::error::listed;
-use faultline_suites::is_exploration;
 use serde::Deserialize;
 
 use super::{SuiteReporter, rules};

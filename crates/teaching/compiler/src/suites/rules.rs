@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::suite::{Kind, Requirement, SEARCH, Scenario, Suite};
-use faultline_curriculum::{Comparison, text_problem};
+use faultline_lesson::suite::{Kind, Requirement, SEARCH, Scenario, Suite};
+use faultline_lesson::test_runner::{Case, is_exploration};
+use faultline_lesson::{Comparison, text_problem};
 use faultline_run::error::listed;
 use faultline_run::is_name;
-use faultline_suites::{Case, is_exploration};
 use faultline_systems::code::TapePlayer;
 use faultline_systems::commands::Names;
 use faultline_systems::{SystemInfo, Values, checkers, find, number, registry};

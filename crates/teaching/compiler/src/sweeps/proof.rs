@@ -1,8 +1,8 @@
 //! Running a lesson's sweeps, to check what its text says about them.
 
-use faultline_curriculum::Lesson;
-use faultline_parser::sweeps_file::{Entry, Figure, Statistic};
-use faultline_parser::{Diagnostics, Files};
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::sweeps_file::{Entry, Figure, Statistic};
+use faultline_lesson::parser::{Diagnostics, Files};
 use faultline_run::Engine;
 use faultline_run::error::listed;
 use faultline_sim::Span;

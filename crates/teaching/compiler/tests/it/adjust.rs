@@ -5,7 +5,7 @@ mod sweep;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_reader::figure::Figure;
 use faultline_run::{Panes, Run, RunError};
 use faultline_session::{Session, playground};

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use faultline_compiler::{AnswerKey, Selection, answer_keys_of, compile, lint, solution_in_words};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 
 use crate::lessons::{course, lessons};
 

@@ -1,7 +1,7 @@
 //! The lint's check that a caption appears only once the event that it describes has happened.
 
 use faultline_compiler::{Selection, compile, lint, withhold};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 
 /// A lesson with these captions on a step that plays from 1 s to 2 s. Node D joins at the start of
 /// the step, and rebalancing ends at 1.59 s.

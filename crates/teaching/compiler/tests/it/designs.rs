@@ -1,6 +1,6 @@
 //! A user's own studio design in sessions, links, stories and sweeps.
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_run::{Panes, Run, SavedRun, TimedCommand};
 use faultline_session::Session;
 use faultline_sharing::{Story, StoryStep};

@@ -1,7 +1,7 @@
 //! A run that ended early is marked wherever its numbers appear, and averaged with no other.
 
-use faultline_curriculum::Course;
 use faultline_exports::{Export, Format};
+use faultline_lesson::Course;
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
 use faultline_session::samples::Samples;

@@ -1,6 +1,6 @@
 //! The feedback in a grader's link.
 
-use faultline_curriculum::suite::Feedback;
+use faultline_lesson::suite::Feedback;
 use faultline_run::link::encode;
 
 const STORED: &str = "3.eNpjdVQoyUzliso_vFpBTcEmyY7NQCE_TcEYAFaQBqo";

@@ -3,7 +3,7 @@
 use crate::fuzz::Random;
 use crate::tiny::{pairs, tiny};
 #[allow(dead_code, reason = "texts of any characters are for other tests")]
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Panes, Run, RunError};
 use faultline_session::Session;
 use faultline_sim::Time;

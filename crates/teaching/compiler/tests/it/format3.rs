@@ -2,7 +2,7 @@
 
 use faultline_compiler::{Selection, compile, lint};
 use faultline_exports::html;
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_reader::handout;
 use faultline_session::Session;
 use faultline_sharing::Address;

@@ -10,9 +10,9 @@ mod search;
 use faultline_attempts::{Headless, Input, PlayError};
 use faultline_briefs::{Brief, Outcome, Terms, design_in, script_of};
 use faultline_compiler::{compile, goals_of};
-use faultline_curriculum::Course;
-use faultline_goals::Board;
-use faultline_parser::Files;
+use faultline_lesson::Course;
+use faultline_lesson::goals::Board;
+use faultline_lesson::parser::Files;
 use faultline_run::{Run, TimedCommand};
 use faultline_studio::design::Design;
 

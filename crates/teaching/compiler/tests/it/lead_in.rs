@@ -1,7 +1,7 @@
 //! The sentences that are shown while a lesson plays into its first step.
 
 use faultline_compiler::{compile, lint};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 
 /// Node D joins during the lead-in, and 74.6% of the keys have moved by its end.
 const MANIFEST: &str = r#"

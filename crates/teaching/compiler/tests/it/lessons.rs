@@ -3,7 +3,7 @@
 mod shipped;
 
 use faultline_compiler::{Selection, goals_of};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_session::Session;
 pub use shipped::{course, lessons};
 

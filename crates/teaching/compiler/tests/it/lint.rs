@@ -1,7 +1,7 @@
 //! Every rule of lesson folders has a bad lesson here that it must catch.
 
 use faultline_compiler::{compile, lint};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_run::Run;
 use faultline_session::Session;
 
@@ -809,8 +809,9 @@ fn the_description_of_lesson_folders_names_every_field() {
         };
         *text = text.replacen(field, &format!("{field}{comma}unheard_of = 1"), 1);
         let diagnostics = lint(&files, None);
-        let is_unknown_field =
-            |diagnostic: &&faultline_parser::Diagnostic| diagnostic.message.contains("unheard_of");
+        let is_unknown_field = |diagnostic: &&faultline_lesson::parser::Diagnostic| {
+            diagnostic.message.contains("unheard_of")
+        };
         let message = &diagnostics
             .iter()
             .find(is_unknown_field)

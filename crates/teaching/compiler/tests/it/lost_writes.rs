@@ -1,6 +1,6 @@
 //! The terminal, the chat and the latest events say what became of a write.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_reader::console::Console;
 use faultline_run::Run;
 use faultline_session::{Session, playground};

@@ -1,7 +1,7 @@
 //! The order in which options are shown, and what saved answers mean under it.
 
 use faultline_compiler::compile;
-use faultline_curriculum::{Course, Lesson, Step};
+use faultline_lesson::{Course, Lesson, Step};
 use faultline_reader::walkthrough::Walkthrough;
 use faultline_session::Session;
 

@@ -1,6 +1,6 @@
 //! Slow motion makes quick messages visible, within a bounded delay and without changing the run.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_reader::pacing::{Frame, Pacer};
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;

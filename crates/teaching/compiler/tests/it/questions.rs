@@ -1,8 +1,8 @@
 //! Closing questions: `questions.toml`, and those of the built-in course.
 
 use faultline_compiler::compile;
-use faultline_curriculum::{Lesson, Step};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
+use faultline_lesson::{Lesson, Step};
 
 use crate::lessons::course;
 use crate::option_order::biases;

@@ -5,7 +5,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Recorded, RecordedPane, RecordingRequest, Run, RunError};
 use faultline_session::Session;
 use faultline_session::samples::{Number, Samples};

@@ -1,6 +1,6 @@
 //! Metrics that are sampled incrementally, over time or seeds, match those of the runs themselves.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Pane, Run};
 use faultline_session::Session;
 use faultline_session::samples::{Number, Samples, Table};

@@ -1,7 +1,7 @@
 //! The search, on the real course.
 
 use faultline_compiler::Selection;
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_reader::search::{Corpus, Field, Index};
 use faultline_sim::{Purpose, Stream};
 

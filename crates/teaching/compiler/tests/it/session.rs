@@ -2,7 +2,7 @@
 //! same event.
 
 use faultline_compiler::compile;
-use faultline_curriculum::{Check, Comparison};
+use faultline_lesson::{Check, Comparison};
 use faultline_run::{Action, MAX_COMMANDS, Pane, Panes, Run, RunError, TimedCommand};
 use faultline_session::{MAX_END, SearchGoal, SearchResult, Session};
 use faultline_sim::{Span, Time};

@@ -1,9 +1,9 @@
 //! The sliders that a lesson's steps offer.
 
 use faultline_compiler::{Selection, compile, lint, offered_slider, sentences_at_stops};
-use faultline_curriculum::Lesson;
-use faultline_curriculum::slider::Slider;
-use faultline_parser::Files;
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::Files;
+use faultline_lesson::slider::Slider;
 use faultline_run::{Panes, Run};
 use faultline_session::Session;
 

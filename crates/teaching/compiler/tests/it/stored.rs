@@ -1,7 +1,7 @@
 //! The frozen formats against their samples in `tests/compat`.
 
 use faultline_attempts::Puzzles;
-use faultline_curriculum::suite::Feedback;
+use faultline_lesson::suite::Feedback;
 use faultline_run::designs::Designs;
 use faultline_run::format::v0;
 use faultline_run::{Run, SavedRun, link};

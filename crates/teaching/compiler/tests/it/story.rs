@@ -1,7 +1,7 @@
 //! Stories (sequences of steps that a user wrote), converted to links, lessons and folders.
 
 use faultline_compiler::lint;
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_reader::handout;
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;

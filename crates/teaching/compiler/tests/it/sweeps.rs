@@ -2,8 +2,8 @@
 
 use faultline_compiler::screens::SCREENS;
 use faultline_compiler::{lint, sweeps_of};
-use faultline_curriculum::Course;
-use faultline_parser::Files;
+use faultline_lesson::Course;
+use faultline_lesson::parser::Files;
 use faultline_run::link::{decode, encode, from_bytes};
 use faultline_run::{Run, format};
 use faultline_session::samples::Number;

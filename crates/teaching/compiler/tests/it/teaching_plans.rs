@@ -1,7 +1,7 @@
 //! The plans and syllabus tables of `docs/course-plans.md`, against the lessons' titles,
 //! prerequisites and times.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_sharing::Address;
 
 use crate::lessons::course;

@@ -1,8 +1,8 @@
 //! The order of study, paths, optional lessons, and the track ids of earlier releases.
 
 use faultline_compiler::{Selection, compile};
-use faultline_curriculum::Lesson;
-use faultline_parser::Files;
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::Files;
 
 use crate::lessons::{course, lessons};
 

@@ -1,6 +1,6 @@
 //! Steps, votes and presenting, driven as the page drives them.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_reader::walkthrough::{Arrival, Onward, Request, Screens, Walkthrough};
 use faultline_session::Session;
 use faultline_sim::Time;

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::suite::Suite;
-use faultline_goals::{Goal, Terms};
 use faultline_incidents::Incident;
+use faultline_lesson::Lesson;
+use faultline_lesson::goals::{Goal, Terms};
+use faultline_lesson::suite::Suite;
 
 use super::texts::Texts;
 use crate::field::{Field, Place};

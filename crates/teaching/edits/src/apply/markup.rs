@@ -1,8 +1,8 @@
 //! Warnings about markup that students will see as it was typed.
 
-use faultline_curriculum::Inline;
-use faultline_curriculum::sentences::is_caseless;
-use faultline_parser::snippet;
+use faultline_lesson::Inline;
+use faultline_lesson::parser::snippet;
+use faultline_lesson::sentences::is_caseless;
 
 const STRAY_STARS_WARNING: &str = "Students will see ** here. For bold, put one pair directly before the words \
     and another directly after them.";

@@ -1,6 +1,6 @@
 //! Applying the changes to a lesson's closing questions.
 
-use faultline_curriculum::question::Question;
+use faultline_lesson::question::Question;
 use faultline_sim::Fingerprint;
 
 use super::texts::Texts;

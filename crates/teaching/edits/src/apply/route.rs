@@ -1,6 +1,6 @@
 //! Computing a step's action when the step that follows is no longer the original's.
 
-use faultline_curriculum::Step;
+use faultline_lesson::Step;
 use faultline_run::{Action, Panes, Run};
 use faultline_sim::Span;
 use faultline_systems::SystemInfo;

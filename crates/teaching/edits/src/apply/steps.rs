@@ -1,8 +1,8 @@
 //! Applying the changes to a lesson's steps: their texts, and which of them follow one another.
 
-use faultline_curriculum::staging::Staging;
-use faultline_curriculum::{Inline, Lesson, Step};
-use faultline_goals::Kind;
+use faultline_lesson::goals::Kind;
+use faultline_lesson::staging::Staging;
+use faultline_lesson::{Inline, Lesson, Step};
 use faultline_run::{Action, Run};
 use faultline_sim::Span;
 use faultline_view::arrangement::Shown;

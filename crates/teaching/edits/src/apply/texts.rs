@@ -1,9 +1,9 @@
 //! Validates the texts in an entry of the edits, which are untrusted, and substitutes them for the
 //! original's.
 
-use faultline_curriculum::sentences::PART_BREAK;
-use faultline_curriculum::{Block, Inline, Lesson, MAX_OPTIONS, direction, plain};
-use faultline_parser::snippet;
+use faultline_lesson::parser::snippet;
+use faultline_lesson::sentences::PART_BREAK;
+use faultline_lesson::{Block, Inline, Lesson, MAX_OPTIONS, direction, plain};
 use faultline_systems::text::shortened;
 
 use super::markup;

@@ -1,6 +1,6 @@
 //! The editor's outline: one row for each part of the lesson that has a form.
 
-use faultline_curriculum::Step;
+use faultline_lesson::Step;
 
 use super::Editor;
 use crate::apply::CLOSING;

@@ -3,7 +3,7 @@
 //! An instructor sees a numbered placeholder for each expression, and may move, repeat or drop it.
 //! A copy therefore never has an expression of its own to evaluate.
 
-use faultline_goals::expr::{Expr, Function, Template, Value};
+use faultline_lesson::goals::expr::{Expr, Function, Template, Value};
 
 use super::Rewording;
 

@@ -1,7 +1,7 @@
 //! Rewording goals, test suites and incidents.
 
 use faultline_edits::{Editor, Edits, Place, Section, Severity};
-use faultline_goals::expr::{Expr, Function, Value};
+use faultline_lesson::goals::expr::{Expr, Function, Value};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
@@ -42,7 +42,7 @@ pub fn with_marked_labels(mut editor: Editor) -> Editor {
 
 /// The templates of a goal's verdicts. A brief shows a verdict that gives credit as two: a heading
 /// and advice.
-fn shown_verdicts(goal: &faultline_goals::Goal) -> Vec<Vec<Expr>> {
+fn shown_verdicts(goal: &faultline_lesson::goals::Goal) -> Vec<Vec<Expr>> {
     let credits = faultline_briefs::Terms::of(goal).map(|terms| terms.credits);
     let mut credits = credits.unwrap_or_default().into_iter();
     let shown = |(_, verdict): &(Expr, Vec<Expr>)| match credits.next().flatten() {
@@ -76,7 +76,7 @@ fn every_lesson_can_have_all_of_its_labels_reworded_in_one_link() {
                     "{slug}: {verdict:?}"
                 );
             }
-            let conditions = |goal: &faultline_goals::Goal| -> Vec<_> {
+            let conditions = |goal: &faultline_lesson::goals::Goal| -> Vec<_> {
                 goal.lost.iter().map(|(when, _)| when.clone()).collect()
             };
             assert_eq!(conditions(new), conditions(old), "{slug}");
@@ -185,7 +185,7 @@ fn a_reworded_noun_gets_a_plural_of_its_own() {
 
 #[test]
 fn two_tests_cannot_have_the_same_name() {
-    let suite = |lesson: &faultline_curriculum::Lesson| lesson.suite("joined").unwrap();
+    let suite = |lesson: &faultline_lesson::Lesson| lesson.suite("joined").unwrap();
     let unedited = suite(&original("34-cut-cable").material().lesson);
     let mut editor = editor_at("34-cut-cable", "joined");
     editor.set_label(

@@ -15,8 +15,8 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use faultline_compiler::Selection;
-use faultline_curriculum::{Course, Lesson};
 use faultline_edits::{Edited, Editor, Edits, Original, Place};
+use faultline_lesson::{Course, Lesson};
 
 static SELECTION: LazyLock<Selection> = LazyLock::new(|| {
     let files = faultline_lessons::read_folder(&path("lessons")).unwrap();

@@ -1,7 +1,7 @@
 //! Tests of saving edits as a file and as a link, and of opening those of earlier releases.
 
-use faultline_curriculum::plain;
 use faultline_edits::{CopyLinkError, Editor, Edits, Field, Material};
+use faultline_lesson::plain;
 use faultline_run::{LINK_VERSION, decode};
 use faultline_sharing::Address;
 use proptest::prelude::*;

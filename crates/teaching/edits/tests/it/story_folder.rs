@@ -2,7 +2,7 @@
 
 use faultline_compiler::Selection;
 use faultline_edits::Edits;
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_sharing::Story;
 
 use crate::{COURSE, SELECTION, messages, original};

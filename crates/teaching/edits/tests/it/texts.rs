@@ -1,7 +1,7 @@
 //! Rewording, and the messages about invalid texts.
 
-use faultline_curriculum::{Block, Inline, plain};
 use faultline_edits::{Editor, Edits, Field, Place, Severity};
+use faultline_lesson::{Block, Inline, plain};
 
 use crate::{ORIGINALS, edited, editor_at, messages};
 

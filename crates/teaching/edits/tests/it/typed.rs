@@ -1,9 +1,9 @@
 //! An instructor's words reach students as they were typed.
 
-use faultline_curriculum::{Block, Inline, plain, sentences};
 use faultline_edits::{Editor, Field, Place};
 use faultline_exports::html;
-use faultline_parser::{Diagnostics, Source, prose, snippet};
+use faultline_lesson::parser::{Diagnostics, Source, prose, snippet};
+use faultline_lesson::{Block, Inline, plain, sentences};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
@@ -40,7 +40,7 @@ fn editor_with(field: Field, text: &str) -> Editor {
     editor
 }
 
-fn step(editor: &Editor) -> &faultline_curriculum::Step {
+fn step(editor: &Editor) -> &faultline_lesson::Step {
     editor.previewed_step()
 }
 

@@ -1,6 +1,6 @@
 //! Draws what a curious reader might do in a playground: one to three settings and faults.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::{Panes, Run};
 use faultline_session::{Session, playground};
 use faultline_sim::{Span, Time};

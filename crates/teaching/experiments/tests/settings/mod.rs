@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 use std::{env, fs};
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Panes;
 use faultline_session::{Session, playground};
 use faultline_sim::{Span, Time};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::hash_batch::{HashBatch, HashedBatch};
+use faultline_lesson::hash_batch::{HashBatch, HashedBatch};
 use faultline_run::ProgramError;
 use faultline_systems::sharding::hashing::Hash;
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_briefs::{Brief, Report, Test, design_in};
-use faultline_goals::{Goal, Line};
+use faultline_lesson::goals::{Goal, Line};
 use faultline_run::Run;
 use faultline_sim::Time;
 use faultline_studio::design::Design;

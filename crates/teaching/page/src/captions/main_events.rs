@@ -1,7 +1,7 @@
 //! Picks the two or three events that summarise part of a run: its cause, a turning point and its
 //! outcome.
 
-use faultline_curriculum::caption::Caption;
+use faultline_lesson::caption::Caption;
 use faultline_session::events::events_between;
 use faultline_sim::Time;
 use faultline_systems::Lab;

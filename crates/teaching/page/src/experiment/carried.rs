@@ -1,7 +1,7 @@
 //! Carries a comparison into a link and back out of it, and into *Compare* and back out of that.
 
-use faultline_curriculum::Course;
 use faultline_experiments::{Outcome, has_same_panes, is_same_run};
+use faultline_lesson::Course;
 use faultline_run::{Panes, Recorded, RecordingRequest, Run, SavedComparison};
 use faultline_session::Session;
 use faultline_sim::Time;

@@ -6,8 +6,8 @@
 
 use std::cell::RefCell;
 
-use faultline_curriculum::slider::Slider;
 use faultline_experiments::StepWording;
+use faultline_lesson::slider::Slider;
 use faultline_run::{Panes, Run, with_overrides};
 use faultline_sim::Time;
 use faultline_systems::{ParamSpec, Value};

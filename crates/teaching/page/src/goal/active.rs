@@ -11,8 +11,8 @@ mod words;
 use std::rc::Rc;
 
 use faultline_attempts::{Input, Play};
-use faultline_goals::variants::Variant;
-use faultline_goals::{Board, Goal, Kind, Offer, Subject, Verdict};
+use faultline_lesson::goals::variants::Variant;
+use faultline_lesson::goals::{Board, Goal, Kind, Offer, Subject, Verdict};
 use faultline_run::Run;
 use faultline_sim::Time;
 use faultline_storage::history;

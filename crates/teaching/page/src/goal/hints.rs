@@ -1,6 +1,6 @@
 //! Tracks which of a goal's hints is shown. They are shown one at a time.
 
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
 
 use crate::{Effect, LessonState, Region};
 

@@ -3,9 +3,9 @@
 
 use std::task::Poll;
 
-use faultline_curriculum::Course;
-use faultline_goals::Goal;
 use faultline_incidents::{Incident, Shift, benchmarks};
+use faultline_lesson::Course;
+use faultline_lesson::goals::Goal;
 use faultline_run::{Recorded, RecordingRequest, Run};
 use faultline_session::Session;
 use faultline_systems::SystemInfo;

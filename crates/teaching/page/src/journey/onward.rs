@@ -1,8 +1,8 @@
 //! Chooses the lesson or the path to take next, for the home page and the end of a lesson alike.
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::outline::Outline;
-use faultline_curriculum::path::Path;
+use faultline_lesson::Lesson;
+use faultline_lesson::outline::Outline;
+use faultline_lesson::path::Path;
 
 use super::Journey;
 

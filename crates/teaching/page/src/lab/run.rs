@@ -6,7 +6,7 @@
 
 use std::fmt;
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_sharing::Address;
 
 use super::own_text::anonymise_designs;

@@ -1,6 +1,6 @@
 //! Which caption is due while a step plays, and how far time may run before it has been read.
 
-use faultline_curriculum::caption::Caption;
+use faultline_lesson::caption::Caption;
 use faultline_sim::{Span, Time};
 
 /// The time allowed to notice a caption, and to read each of its characters. The rates are those of

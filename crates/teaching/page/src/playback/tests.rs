@@ -1,6 +1,6 @@
 use std::cell::Cell;
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::Run;
 
 use super::*;

@@ -1,6 +1,6 @@
 //! One case of an exercise's tests, which stays on the stage while the learner works on it.
 
-use faultline_curriculum::suite::{Feedback, Verdict};
+use faultline_lesson::suite::{Feedback, Verdict};
 use faultline_view::arrangement::Shown;
 
 /// The note on a case that passes, so that it is not mistaken for the whole suite.

@@ -1,6 +1,6 @@
 //! The order of the gallery of playgrounds, and the lesson whose picture each one borrows.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 
 /// A system's name, title and summary, as `systems.bin` has them.
 pub type System = (String, String, String);

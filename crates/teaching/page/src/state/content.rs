@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::{Annotations, Lesson, MainPart};
+use faultline_lesson::{Annotations, Lesson, MainPart};
 
 /// Where the page is, which decides what it may do.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]

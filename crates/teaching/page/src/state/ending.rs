@@ -1,7 +1,7 @@
 //! The end of a lesson in presenter mode: each closing question, then its answer, and last the
 //! recap.
 
-use faultline_curriculum::question::Question;
+use faultline_lesson::question::Question;
 
 /// A slide that the class sees at the end of a lesson.
 #[derive(Clone, Debug, PartialEq)]

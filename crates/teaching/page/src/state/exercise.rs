@@ -1,6 +1,6 @@
 //! The outcome of an exercise's tests, and one of their cases on the stage.
 
-use faultline_curriculum::suite::{Feedback, Verdict};
+use faultline_lesson::suite::{Feedback, Verdict};
 use faultline_run::Run;
 use faultline_session::Session;
 

@@ -1,6 +1,6 @@
 //! Running forward until a condition holds, or to the next notable event.
 
-use faultline_curriculum::Check;
+use faultline_lesson::Check;
 use faultline_session::{SearchGoal, SearchResult};
 use faultline_sim::Time;
 

@@ -147,7 +147,7 @@ impl StageView {
 
 #[cfg(test)]
 mod tests {
-    use faultline_curriculum::Course;
+    use faultline_lesson::Course;
     use faultline_run::Run;
 
     use super::*;

@@ -1,6 +1,6 @@
 //! A test's case on the stage, and following the debugger from call to call.
 
-use faultline_curriculum::suite::{Feedback, Verdict};
+use faultline_lesson::suite::{Feedback, Verdict};
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sim::Time;

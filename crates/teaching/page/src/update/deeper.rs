@@ -1,6 +1,6 @@
 //! The end of a lesson's main part, and the way from there into its optional steps.
 
-use faultline_curriculum::MainPart;
+use faultline_lesson::MainPart;
 use faultline_session::Session;
 
 use crate::{Control, Effect, LessonState};

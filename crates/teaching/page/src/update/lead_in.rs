@@ -1,8 +1,8 @@
 //! The lead-in: playing the run up to the first step, whose result is stated only once the picture
 //! shows it.
 
-use faultline_curriculum::lead_in::OpeningText;
-use faultline_curriculum::plain;
+use faultline_lesson::lead_in::OpeningText;
+use faultline_lesson::plain;
 use faultline_sim::Time;
 use faultline_view::arrangement::Shown;
 

@@ -1,6 +1,6 @@
 //! Moves the lesson from one step to the next and back, and saves the reader's progress.
 
-use faultline_curriculum::plain;
+use faultline_lesson::plain;
 use faultline_reader::walkthrough::{Arrival, Onward};
 use faultline_run::{RunError, TimedCommand};
 use faultline_session::Session;

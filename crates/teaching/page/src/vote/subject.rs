@@ -1,6 +1,6 @@
 //! The question on the screen, wherever in the lesson it comes from.
 
-use faultline_curriculum::sentences::plain_question;
+use faultline_lesson::sentences::plain_question;
 
 use super::Setting;
 use crate::LessonState;

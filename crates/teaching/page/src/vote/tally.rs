@@ -1,6 +1,6 @@
 //! The class's view of a vote: only the turnout, until the answer is shown.
 
-use faultline_curriculum::plain;
+use faultline_lesson::plain;
 use faultline_view::plural::pluralise;
 use serde::{Deserialize, Serialize};
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_briefs::Outcome;
-use faultline_goals::Mark;
+use faultline_lesson::goals::Mark;
 use faultline_page::brief::{ActiveBrief, BriefMessage, Pointer};
 use faultline_page::goal::{Author, GoalMessage, Records as _};
 use faultline_page::studio::words::choice_help;

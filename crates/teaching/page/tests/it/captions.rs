@@ -1,8 +1,8 @@
 //! Captions while a step plays, the system beside its chart, and the scales of compared charts.
 
 use faultline_compiler::screens::{self, SCREENS};
-use faultline_curriculum::{Lesson, plain};
 use faultline_edits::{Editor, Edits, Field, Place};
+use faultline_lesson::{Lesson, plain};
 use faultline_page::Message;
 use faultline_page::keys::Press;
 use faultline_page::panel::leaves_room_for_both;

@@ -3,11 +3,11 @@
 use std::sync::LazyLock;
 
 use faultline_compiler::Selection;
-use faultline_curriculum::Lesson;
-use faultline_curriculum::outline::Outline;
+use faultline_lesson::Lesson;
+use faultline_lesson::outline::Outline;
+use faultline_lesson::parser::Files;
 use faultline_page::completion::Completion;
 use faultline_page::journey::Journey;
-use faultline_parser::Files;
 use faultline_storage::bookmarks;
 use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_storage::results::Results;

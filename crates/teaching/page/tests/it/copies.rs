@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::plain;
 use faultline_edits::{Editor, Edits, Field};
+use faultline_lesson::plain;
 use faultline_page::journey::Journey;
 use faultline_page::keys::Press;
 use faultline_page::preview::{Aspect, PreviewRequest, Unmarked};

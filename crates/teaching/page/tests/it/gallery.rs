@@ -1,6 +1,6 @@
 //! The gallery of playgrounds, for our course and for a choice of its lessons.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_page::site::gallery::{KEY_TOPICS, Shelf, System, arrange};
 
 use crate::support::COURSE;

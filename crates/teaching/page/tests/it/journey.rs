@@ -1,7 +1,7 @@
 //! Paths, finished lessons, and where *Continue* leads.
 
-use faultline_curriculum::Lesson;
-use faultline_curriculum::outline::{GoalOutline, Outline};
+use faultline_lesson::Lesson;
+use faultline_lesson::outline::{GoalOutline, Outline};
 use faultline_page::intent::Intent;
 use faultline_page::journey::Journey;
 use faultline_storage::progress::Progress;

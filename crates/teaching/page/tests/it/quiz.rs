@@ -1,6 +1,6 @@
 //! The two tries at a closing question, and which questions are asked.
 
-use faultline_curriculum::question::Question;
+use faultline_lesson::question::Question;
 use faultline_page::quiz::{Tries, Verdict, due, reordered, reordered_keeping_last};
 use faultline_storage::results::Results;
 

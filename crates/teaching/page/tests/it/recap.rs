@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::{Block, Inline, plain};
+use faultline_lesson::{Block, Inline, plain};
 use faultline_page::keys::Press;
 use faultline_page::opening::Opening;
 use faultline_page::recap::{adds_to, points, takeaways, terms};

@@ -1,6 +1,6 @@
 //! The *Settings* tab, and the titles that follow it.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_page::intent::Intent;
 use faultline_page::panes;
 use faultline_page::playback::HasPlayback as _;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_curriculum::{Check, Comparison};
+use faultline_lesson::{Check, Comparison};
 use faultline_page::intent::Intent;
 use faultline_page::playback::HasPlayback as _;
 

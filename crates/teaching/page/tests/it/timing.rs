@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_curriculum::plain;
-use faultline_goals::Mark;
+use faultline_lesson::goals::Mark;
+use faultline_lesson::plain;
 use faultline_page::Message;
 use faultline_page::brief::BriefMessage;
 use faultline_page::keys::Press;

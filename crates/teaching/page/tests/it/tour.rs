@@ -1,8 +1,8 @@
 //! The home page's tour: what a course offers, and how each demonstration answers a visitor.
 
-use faultline_curriculum::Course;
-use faultline_curriculum::outline::Outline;
 use faultline_experiments::demo::{DEMOS, Demo, answer};
+use faultline_lesson::Course;
+use faultline_lesson::outline::Outline;
 use faultline_page::playback::{HasPlayback as _, Tick};
 use faultline_page::tour::{self, LiveDemo};
 use faultline_view::display::{DisplayList, Size};

@@ -1,7 +1,7 @@
 //! Follows a guide from module to module: changing sessions, staging clusters, and keeping track of
 //! the scripts that were left running.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_session::Session;
 use faultline_sim::Span;
 use faultline_systems::text::counted;

@@ -1,6 +1,6 @@
 //! Finds a lesson by the lines that its `hand_outs` lists.
 
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::{Course, Lesson};
 use faultline_systems::typed::CommandLine;
 
 use super::guides::Module;

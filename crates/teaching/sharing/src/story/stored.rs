@@ -1,6 +1,6 @@
 //! Stories in links and in browser storage.
 
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_run::format::{storage, v1, v3};
 use faultline_run::{LinkError, Run, decode, encode, from_bytes};
 use faultline_session::Session;

@@ -3,7 +3,7 @@
 //! The stored text has no version. A lesson's progress is recognised as old by a step that only
 //! the old lesson had; each of the 14 had such a step.
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_run::format::v0::STEPS;
 
 use super::LessonProgress;

@@ -22,7 +22,7 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use faultline_compiler::compile;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_storage::{Full, Store};
 use proptest::test_runner::{Config, RngSeed};
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use faultline_attempts::Puzzles;
-use faultline_curriculum::outline::{LessonOutline, Outline};
-use faultline_curriculum::question::Question;
 use faultline_incidents::Report;
+use faultline_lesson::outline::{LessonOutline, Outline};
+use faultline_lesson::question::Question;
 use faultline_sharing::Address;
 use faultline_storage::backup::Backup;
 use faultline_storage::progress::Progress;

@@ -1,6 +1,6 @@
 //! An article's parts as HTML.
 
-use faultline_goals::Goal;
+use faultline_lesson::goals::Goal;
 use faultline_sharing::Address;
 use faultline_view::svg::escaped;
 

@@ -1,6 +1,6 @@
 //! The sections after the essay: the recap, the terms, the questions and further reading.
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 
 use super::{body, prose};
 use crate::compose::without_turn;

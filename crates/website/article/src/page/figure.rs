@@ -1,6 +1,6 @@
 //! A figure of a run: its stills, and the controls that `static/article/figure.js` activates.
 
-use faultline_curriculum::Lesson;
+use faultline_lesson::Lesson;
 use faultline_sharing::Address;
 use faultline_view::display::Size;
 use faultline_view::svg::escaped;

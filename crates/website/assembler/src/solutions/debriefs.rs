@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use faultline_briefs::Brief;
 use faultline_compiler::{Selection, goals_of, sweeps_of, withhold};
-use faultline_curriculum::{Block, Course, Inline, Lesson, Step};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
+use faultline_lesson::{Block, Course, Inline, Lesson, Step};
 use faultline_run::{Action, Run};
 
 use super::Withheld;

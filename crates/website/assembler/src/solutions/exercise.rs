@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use faultline_curriculum::suite::{Options, Suite, Verdict};
-use faultline_curriculum::{Course, Lesson};
+use faultline_lesson::suite::{Options, Suite, Verdict};
+use faultline_lesson::test_runner::Testing;
+use faultline_lesson::{Course, Lesson};
 use faultline_run::Runner;
-use faultline_suites::Testing;
 
 use crate::cache::{self, Cache};
 

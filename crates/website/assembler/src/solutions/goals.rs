@@ -1,7 +1,7 @@
 //! Removes the solutions from a course's goals. The page then offers no *Show me* button for them.
 
 use faultline_compiler::{Selection, goals_of};
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 
 use super::Withheld;
 

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use faultline_assembler::{Assembly, Cache, Files, INVENTORY, Maker, walk};
 use faultline_compiler::Selection;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
 use faultline_lessons::disk::FileSystem;
 use faultline_lessons::read_folder;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
@@ -20,7 +20,7 @@ const NEIGHBOUR: &str = "01-nodes";
 const ARTICLE: &str = "read/31-echo/index.html";
 const TAPES: &str = "code/tapes/index.json";
 
-fn built_in() -> faultline_parser::Files {
+fn built_in() -> faultline_lesson::parser::Files {
     read_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../lessons")).unwrap()
 }
 
@@ -35,7 +35,7 @@ fn edited(file: &str, old: &str, new: &str) -> Assembly {
     let mut files = built_in();
     assert!(files[file].contains(old), "{file} has no {old:?}");
     files.insert(file.to_owned(), files[file].replacen(old, new, 1));
-    let mut selection = Selection::new(faultline_parser::Files::new(), files);
+    let mut selection = Selection::new(faultline_lesson::parser::Files::new(), files);
     selection
         .keep_only(&[LESSON, NEIGHBOUR].map(String::from))
         .unwrap();
@@ -166,21 +166,22 @@ fn entries(cache: &Path) -> usize {
 
 #[test]
 fn a_prepared_cache_serves_another_title_and_wording_with_or_without_solutions() {
-    let assembled = |cache: &Cache, files: faultline_parser::Files, title: Option<String>| {
-        let mut selection = Selection::new(faultline_parser::Files::new(), files);
-        selection.keep_only(&[LESSON.to_owned()]).unwrap();
-        let course = selection.compile().unwrap();
-        let withheld = Assembly::without_solutions(
-            &selection,
-            course.clone(),
-            title.clone(),
-            &engine(),
-            cache,
-        );
-        let engine = &CountingEngine::default();
-        [withheld, Assembly::new(&selection, course, title)]
-            .map(|assembly| assembly.complete(Maker { engine, cache }).0)
-    };
+    let assembled =
+        |cache: &Cache, files: faultline_lesson::parser::Files, title: Option<String>| {
+            let mut selection = Selection::new(faultline_lesson::parser::Files::new(), files);
+            selection.keep_only(&[LESSON.to_owned()]).unwrap();
+            let course = selection.compile().unwrap();
+            let withheld = Assembly::without_solutions(
+                &selection,
+                course.clone(),
+                title.clone(),
+                &engine(),
+                cache,
+            );
+            let engine = &CountingEngine::default();
+            [withheld, Assembly::new(&selection, course, title)]
+                .map(|assembly| assembly.complete(Maker { engine, cache }).0)
+        };
     let in_folder = |folder: &Path| Cache::new(&FileSystem, Some(folder.to_owned()));
     let prepared = scratch("prepared");
     let writable = scratch("beside-prepared");
@@ -205,7 +206,7 @@ fn a_starter_that_passes_an_authors_own_exercise_is_withheld() {
     const PASSING_LINE: &[u8] = b"workers = [Worker(db) for _ in range(5)]";
     let slugs = ["21-five-workers", "22-bottleneck"].map(String::from);
     let cache = Cache::new(&FileSystem, Some(scratch("passing-starter")));
-    let published = |files: faultline_parser::Files| {
+    let published = |files: faultline_lesson::parser::Files| {
         let mut selection = Selection::new(files, built_in());
         selection.keep_only(&slugs).unwrap();
         let course = selection.compile().unwrap();

@@ -1,7 +1,7 @@
 //! The debugger in every kind of system that runs Python.
 
 use faultline_debugger::{Action, Step, Subject};
-use faultline_suites::Case;
+use faultline_lesson::test_runner::Case;
 
 use super::Learner;
 use crate::shipped::course;

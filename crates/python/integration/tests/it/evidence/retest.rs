@@ -1,9 +1,9 @@
 //! Retesting the shrunk run of a failed test, as the page does after the program is edited.
 
-use faultline_curriculum::suite::Failure;
+use faultline_lesson::suite::Failure;
+use faultline_lesson::test_runner::{RetestError, retest};
 use faultline_run::recording::RecordingRequest;
 use faultline_sim::{Kind, Time};
-use faultline_suites::{RetestError, retest};
 use faultline_systems::commands::Names;
 use faultline_tapes::engine;
 

@@ -1,8 +1,8 @@
 //! The evidence of every exercise's known wrong programs. `--nocapture` shows it as a table.
 
-use faultline_curriculum::specimen::Role;
-use faultline_curriculum::suite::Evidence;
-use faultline_suites::StageView;
+use faultline_lesson::specimen::Role;
+use faultline_lesson::suite::Evidence;
+use faultline_lesson::test_runner::StageView;
 
 use super::Failed;
 use crate::shipped::course;

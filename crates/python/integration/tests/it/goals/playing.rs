@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_attempts::{Headless, Input, Play, PlayError};
-use faultline_goals::{Board, Subject};
+use faultline_lesson::goals::{Board, Subject};
 use faultline_session::Session;
 use faultline_sim::Time;
 

@@ -1,14 +1,14 @@
 //! A test's case on the stage, a run that raises an exception, and the debugger's control of the
 //! cursor.
 
-use faultline_curriculum::suite::{Options, Verdict};
+use faultline_lesson::suite::{Options, Verdict};
+use faultline_lesson::test_runner::Testing;
 use faultline_page::intent::{Intent, Selected, Tested};
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::program::case::{CaseResult, Evidence, TestCase};
 use faultline_page::{Control, Effect, Message};
 use faultline_run::Run;
 use faultline_sim::Time;
-use faultline_suites::Testing;
 use faultline_tapes::engine;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::{DisplayList, Size};

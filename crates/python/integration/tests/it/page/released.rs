@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use faultline_compiler::Selection;
+use faultline_lesson::parser::Files;
 use faultline_page::Notice;
 use faultline_page::brief::BriefMessage;
 use faultline_page::goal::Author;
 use faultline_page::incident::Responder;
 use faultline_page::journey::Journey;
 use faultline_page::studio::{Studio, StudioDialog, StudioMessage};
-use faultline_parser::Files;
 use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_storage::backup::Backup;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline_attempts::Headless;
-use faultline_goals::variants::{SEEDS, VariantError};
+use faultline_lesson::goals::variants::{SEEDS, VariantError};
 use faultline_page::goal::GoalMessage;
 use faultline_sharing::Address;
 use faultline_storage::Store as _;

@@ -8,9 +8,9 @@ use std::ops::Range;
 
 use faultline_briefs::Brief;
 use faultline_briefs::terms::Cue;
-use faultline_goals::Goal;
-use faultline_goals::expr::Expr;
 use faultline_input::nearest::did_you_mean;
+use faultline_lesson::goals::Goal;
+use faultline_lesson::goals::expr::Expr;
 use faultline_studio::design::{Design, Kind};
 use serde::Deserialize;
 use toml::{Spanned, Table, Value};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_parser::manifest::{Scalar, Text};
+use faultline_lesson::parser::manifest::{Scalar, Text};
 use serde::Deserialize;
 use toml::{Spanned, Table, Value};
 

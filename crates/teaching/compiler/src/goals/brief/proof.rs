@@ -2,8 +2,8 @@
 //! lose.
 
 use faultline_briefs::{Brief, Outcome, Report, Score};
-use faultline_curriculum::Lesson;
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_lesson::Lesson;
+use faultline_lesson::parser::{Diagnostics, Files, Source};
 
 use super::answer_key::Specimen;
 use super::{AnswerKey, answer_keys_of, changes, enlarged};
@@ -195,7 +195,7 @@ fn must_lose(specimen: &Specimen, report: &Report) -> Finding {
 
 #[cfg(test)]
 mod tests {
-    use faultline_goals::{Line, Mark};
+    use faultline_lesson::goals::{Line, Mark};
 
     use super::*;
 

@@ -3,8 +3,8 @@
 
 use faultline_briefs::terms::{Change, Credit, Cue, Preset, Prompt, Scenario, VARIABLES};
 use faultline_briefs::{Score, Terms, design_in, script_of};
-use faultline_goals::expr::{self, Expr};
-use faultline_parser::manifest::{Scalar, Text};
+use faultline_lesson::goals::expr::{self, Expr};
+use faultline_lesson::parser::manifest::{Scalar, Text};
 use faultline_run::Run;
 use faultline_studio::design::Design;
 use faultline_systems::design::DESIGN;

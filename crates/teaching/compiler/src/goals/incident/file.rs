@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_incidents::dashboard::Style;
-use faultline_parser::manifest::Text;
+use faultline_lesson::parser::manifest::Text;
 use serde::Deserialize;
 use toml::Spanned;
 

@@ -2,11 +2,11 @@
 //! the remedy must bring a recovery.
 
 use faultline_attempts::Headless;
-use faultline_curriculum::words::{has_phrase, stems};
-use faultline_curriculum::{Block, Course, Lesson, plain};
-use faultline_goals::Goal;
 use faultline_incidents::{Health, Incident, Shift};
-use faultline_parser::{Diagnostics, Files};
+use faultline_lesson::goals::Goal;
+use faultline_lesson::parser::{Diagnostics, Files};
+use faultline_lesson::words::{has_phrase, stems};
+use faultline_lesson::{Block, Course, Lesson, plain};
 use faultline_run::{Engine, TimedCommand};
 use faultline_session::Session;
 

@@ -2,14 +2,14 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use faultline_curriculum::{Lesson, Link};
-use faultline_goals::expr::{Expr, Template};
-use faultline_goals::translate::Translator;
-use faultline_goals::{Goal, Kind, Terms};
 use faultline_incidents::dashboard::{Panel, Series};
 use faultline_incidents::{Clock, Event, Incident, MAX_SAMPLES, PostMortem, Runbook};
-use faultline_parser::Files;
-use faultline_parser::manifest::Text;
+use faultline_lesson::goals::expr::{Expr, Template};
+use faultline_lesson::goals::translate::Translator;
+use faultline_lesson::goals::{Goal, Kind, Terms};
+use faultline_lesson::parser::Files;
+use faultline_lesson::parser::manifest::Text;
+use faultline_lesson::{Lesson, Link};
 use faultline_sim::{Span, Time};
 use faultline_systems::SystemInfo;
 use faultline_view::Tone;

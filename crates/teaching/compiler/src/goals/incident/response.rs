@@ -2,7 +2,7 @@
 
 use std::slice;
 
-use faultline_goals::{Goal, Terms};
+use faultline_lesson::goals::{Goal, Terms};
 use faultline_run::error::listed;
 use faultline_systems::{SystemInfo, Values};
 

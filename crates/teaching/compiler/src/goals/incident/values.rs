@@ -2,10 +2,10 @@
 
 use std::iter::successors;
 
-use faultline_goals::expr::{Expr, Function, Value};
-use faultline_goals::scope::{Memory, Scope};
 use faultline_incidents::{Incident, MAX_SAMPLES};
-use faultline_parser::manifest::Text;
+use faultline_lesson::goals::expr::{Expr, Function, Value};
+use faultline_lesson::goals::scope::{Memory, Scope};
+use faultline_lesson::parser::manifest::Text;
 use faultline_session::Session;
 use faultline_sim::{Span, Time};
 

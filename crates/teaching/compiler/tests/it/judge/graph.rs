@@ -2,7 +2,7 @@
 
 use faultline_briefs::{Brief, Outcome, Report, least_cost};
 use faultline_compiler::{answer_keys_of, compile, goals_of, lint};
-use faultline_parser::Files;
+use faultline_lesson::parser::Files;
 use faultline_studio::design::{Design, Item, Kind};
 
 use super::{amended, assert_says};

@@ -4,8 +4,8 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use faultline_compiler::compile;
-use faultline_curriculum::Course;
-use faultline_parser::Files;
+use faultline_lesson::Course;
+use faultline_lesson::parser::Files;
 
 pub fn lessons() -> Files {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../lessons");

@@ -3,8 +3,8 @@
 #![allow(dead_code, reason = "no test uses all of it")]
 
 use faultline_compiler::compile;
-use faultline_curriculum::Course;
-use faultline_parser::Files;
+use faultline_lesson::Course;
+use faultline_lesson::parser::Files;
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
 

@@ -1,7 +1,7 @@
 //! Handling the learner's clicks and keys during a goal.
 
 use faultline_attempts::Input;
-use faultline_goals::Kind;
+use faultline_lesson::goals::Kind;
 use faultline_storage::results::GoalResult;
 use faultline_view::Selection;
 

@@ -1,7 +1,7 @@
 //! Delays a tuning goal's verdict. The test is judged at once, but the verdict is shown only after
 //! the stage has played the run that it quotes.
 
-use faultline_goals::{Board, Kind, Mark};
+use faultline_lesson::goals::{Board, Kind, Mark};
 use faultline_sim::Time;
 
 use super::ActiveGoal;

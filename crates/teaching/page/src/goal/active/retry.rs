@@ -2,7 +2,7 @@
 //! credit for repeating answers that were just revealed.
 
 use faultline_attempts::Input;
-use faultline_goals::{Board, Kind, Mark, Terms, Verdict, moves_in};
+use faultline_lesson::goals::{Board, Kind, Mark, Terms, Verdict, moves_in};
 use faultline_storage::revealed::{Revealed, WAIT_MS};
 use faultline_systems::text::pluralise;
 

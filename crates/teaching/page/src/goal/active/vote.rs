@@ -1,6 +1,6 @@
 //! Turns a goal's decision, diagnosis or settings into questions on which a class can vote.
 
-use faultline_goals::{Kind, Offer};
+use faultline_lesson::goals::{Kind, Offer};
 
 use super::{ActiveGoal, Author};
 use crate::LessonState;

@@ -1,6 +1,6 @@
 //! A goal's status, verdict and advice, in words.
 
-use faultline_goals::{Board, Kind, Mark, Subject, Verdict};
+use faultline_lesson::goals::{Board, Kind, Mark, Subject, Verdict};
 use faultline_sim::Span;
 use faultline_systems::text::noun_for;
 

@@ -3,8 +3,8 @@
 //! The integration tests include this file for the lessons that need Python.
 
 use faultline_compiler::offered_slider;
-use faultline_curriculum::slider::Slider;
 use faultline_experiments::{Figures, Side, Summary};
+use faultline_lesson::slider::Slider;
 use faultline_page::playback::HasPlayback as _;
 use faultline_session::Session;
 use faultline_sim::Time;

@@ -14,13 +14,13 @@ use std::sync::LazyLock;
 use std::task::Poll;
 
 use faultline_compiler::compile;
-use faultline_curriculum::Course;
+use faultline_lesson::Course;
+use faultline_lesson::parser::Files;
 use faultline_page::goal::Records;
 use faultline_page::incident::Recorder;
 use faultline_page::panel::Panel;
 use faultline_page::studio::library::Storage;
 use faultline_page::vote::Browser;
-use faultline_parser::Files;
 use faultline_run::{Recorded, RecordingRequest};
 use faultline_session::Session;
 use faultline_storage::progress::{LessonProgress, Progress};

@@ -7,9 +7,9 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_compiler::{as_shown, goals_of, incident_of};
-use faultline_curriculum::suite::Feedback;
-use faultline_curriculum::{Course, Lesson, Readings, plain};
 use faultline_edits::{Edits, Material, Original};
+use faultline_lesson::suite::Feedback;
+use faultline_lesson::{Course, Lesson, Readings, plain};
 use faultline_page::activity::Activity;
 use faultline_page::brief::{ActiveBrief, LessonBriefs};
 use faultline_page::copy::LessonCopy;

@@ -1,0 +1,44 @@
+//! A course as plain data: its lessons with their steps, prose, checks, puzzles and test suites.
+//!
+//! `faultline-compiler` makes it from lesson folders, and the page reads it as it is.
+
+// This crate's tests only run natively, so a wasm32 test build compiles it as empty.
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
+mod annotations;
+pub mod caption;
+mod check;
+pub mod direction;
+mod edit;
+mod exercise;
+pub mod fragment;
+pub mod glossary;
+pub mod goals;
+pub mod hash_batch;
+pub mod hash_use;
+pub mod lead_in;
+mod lesson;
+pub mod option_order;
+pub mod outline;
+pub mod parser;
+pub mod path;
+mod prose;
+pub mod puzzle;
+pub mod question;
+pub mod sentences;
+pub mod slider;
+pub mod specimen;
+pub mod staging;
+pub mod suite;
+pub mod test_runner;
+pub mod theory;
+pub mod thumbnail;
+pub mod words;
+
+pub use annotations::Annotations;
+pub use check::{Check, Comparison, Found, Readings};
+pub use lesson::{
+    Code, Course, Example, Lesson, MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE, MainPart,
+    Step, Track,
+};
+pub use prose::{Block, Inline, Link, plain, text_problem};

@@ -1,0 +1,82 @@
+//! The layout of `article.toml`. Unknown names are refused.
+
+use std::collections::BTreeMap;
+
+use faultline_sim::Time;
+use serde::{Deserialize, Deserializer, de};
+
+use crate::parser::folder::ARTICLE;
+use crate::parser::manifest::{Scalar, Text};
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Plan {
+    pub opening_caption: String,
+    pub omit: Vec<Text>,
+    pub keep: Vec<Text>,
+    pub reword: BTreeMap<Text, String>,
+    pub steps: BTreeMap<Text, StepPlan>,
+}
+
+#[derive(Clone, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct StepPlan {
+    pub section: Option<String>,
+    pub skip: bool,
+    pub heading: Option<bool>,
+    pub before: String,
+    pub after: String,
+    pub title: Option<String>,
+    pub lead: usize,
+    pub solution: Option<String>,
+    pub height: Option<u16>,
+    pub figure: Option<Shows>,
+    pub caption: String,
+    pub slider: Option<Text>,
+    pub values: Vec<Scalar>,
+    pub label: Option<String>,
+    #[serde(deserialize_with = "time")]
+    pub from: Option<Time>,
+    #[serde(deserialize_with = "time")]
+    pub until: Option<Time>,
+    pub listing: Option<Text>,
+}
+
+/// The pictures in a figure.
+#[derive(Clone, Copy, Deserialize, PartialEq)]
+#[serde(rename_all = "lowercase")]
+pub enum Shows {
+    None,
+    /// That of the pane which the step follows.
+    Mechanism,
+    /// Those of all panes.
+    Mechanisms,
+    Result,
+    Both,
+}
+
+fn time<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Time>, D::Error> {
+    let text = String::deserialize(from)?;
+    text.parse().map(Some).map_err(de::Error::custom)
+}
+
+pub fn path(slug: &str) -> String {
+    format!("{slug}/{ARTICLE}")
+}
+
+impl Plan {
+    /// A step's id as a key of `steps`, with its position in the file.
+    pub fn key(&self, step: &str) -> Option<&Text> {
+        self.steps.get_key_value(step).map(|(key, _)| key)
+    }
+
+    pub fn of(&self, step: &str) -> StepPlan {
+        self.steps.get(step).cloned().unwrap_or_default()
+    }
+
+    /// Whether the author has set an option on any step. Doing so turns off that option's default
+    /// for all steps.
+    pub fn chooses(&self, has_chosen: impl Fn(&StepPlan) -> bool) -> bool {
+        self.steps.values().any(has_chosen)
+    }
+}

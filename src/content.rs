@@ -16,7 +16,7 @@ use faultline_page::link::{LinkContents, expectation};
 use faultline_page::opening::first_run;
 use faultline_run::{Run, RunError, SavedComparison, SavedRun};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_systems::{SystemInfo, Values};
 use futures_util::future::{join, join3};
 use js_sys::{Promise, Reflect, Uint8Array};

@@ -21,7 +21,7 @@ use std::rc::Rc;
 
 use faultline_edits::Capture;
 use faultline_lesson::Lesson;
-use faultline_sharing::{Address, Story};
+use faultline_session::sharing::{Address, Story};
 use futures_util::future::join;
 use web_sys::File;
 use yew::prelude::*;

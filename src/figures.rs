@@ -7,10 +7,10 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::Poll;
 
-use faultline_reader::figure::{Figure, Width, shapes};
-use faultline_reader::pacing::{Frame, Pacer};
 use faultline_run::{EngineReply, EngineRequest, Recorded, RecordingRequest};
 use faultline_session::Session;
+use faultline_session::reader::figure::{Figure, Width, shapes};
+use faultline_session::reader::pacing::{Frame, Pacer};
 use faultline_sim::{Span, Time};
 use futures_util::task::AtomicWaker;
 use js_sys::{Promise, Reflect};

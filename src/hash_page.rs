@@ -14,7 +14,7 @@ mod share;
 mod top;
 
 use faultline_hashes::ADDRESS;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use futures_util::future::join;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Pages that explain what cannot be opened, and where to go instead. Their code loads on demand.
 
-use faultline_sharing::{Address, AddressError};
+use faultline_session::sharing::{Address, AddressError};
 use yew::prelude::*;
 
 use super::Site;

@@ -2,8 +2,8 @@
 
 use std::cell::{Cell, RefCell};
 
-use faultline_reader::console::Console;
-use faultline_sharing::Address;
+use faultline_session::reader::console::Console;
+use faultline_session::sharing::Address;
 use web_sys::File;
 use yew::Html;
 

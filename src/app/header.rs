@@ -1,7 +1,7 @@
 //! The logo and the site menu, and the header that holds them on pages without a bar of their own.
 
-use faultline_sharing::Address;
-use faultline_sharing::menu::{ENTRIES, Entry};
+use faultline_session::sharing::Address;
+use faultline_session::sharing::menu::{ENTRIES, Entry};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -52,7 +52,7 @@ pub fn offline_button(id: &'static str) -> El {
         }))
 }
 
-/// Matches [`faultline_sharing::menu::html`], which writes the static pages' menu, and adds *Use
+/// Matches [`faultline_session::sharing::menu::html`], which writes the static pages' menu, and adds *Use
 /// offline* for a phone, whose footer is a long way down.
 fn menu(site: &Site, current: Option<Entry>) -> El {
     let item = |entry| {

@@ -30,7 +30,7 @@ pub(crate) mod warm_up;
 use std::rc::Rc;
 
 use faultline_page::site::theme::Choice;
-use faultline_sharing::{Address, AddressError};
+use faultline_session::sharing::{Address, AddressError};
 pub use faultline_storage::progress;
 use faultline_view::theme::Theme;
 use gloo_events::{EventListener, EventListenerOptions};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_exports::html::unbroken;
 use faultline_lesson::MAX_OPTIONS;
 use faultline_lesson::question::Question;
 use faultline_page::quiz::{Tries, Verdict, reordered, reordered_keeping_last};
+use faultline_session::exports::html::unbroken;
 use yew::prelude::*;
 
 use super::el::{El, button_of, el};

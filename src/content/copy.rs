@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use faultline_lesson::MainPart;
 use faultline_lesson::outline::Outline;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use super::{LoadFailed, Loaded, OpenError};
 use crate::app::dom;

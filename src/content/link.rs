@@ -8,7 +8,7 @@ use faultline_lesson::suite::Feedback;
 use faultline_page::link::{LinkContents, read};
 use faultline_run::{LinkError, Run, RunError};
 use faultline_session::playground;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_systems::code::CodeSpec;
 use faultline_systems::{Playground, Scenario, SystemInfo};
 

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use faultline_lesson::glossary::Term;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use yew::prelude::*;
 
 use super::loaded::use_loaded;

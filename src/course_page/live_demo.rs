@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_experiments::demo::{Answerer, Demo, answer};
 use faultline_page::tour;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_view::theme::Theme;
 use faultline_view::{Selection, sentences};
 use web_sys::Element;

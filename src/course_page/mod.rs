@@ -19,15 +19,14 @@ mod welcome;
 
 use std::pin::Pin;
 
-use faultline_sharing::{Address, menu};
+use faultline_session::sharing::{Address, menu};
 use yew::prelude::*;
 
-use crate::app::Site;
 use crate::app::dialog::Dialog;
 use crate::app::el::{El, button_of, el};
 use crate::app::header::{header, offline_button};
-use crate::app::outline;
 use crate::app::part::Part;
+use crate::app::{Site, outline};
 use crate::content::{self, LessonEntry, LoadFailed};
 use crate::lazy::lazy;
 use crate::lesson_page::node_test::SLUG;

@@ -1,6 +1,6 @@
 //! The frame of the page that tests the reader's own node.
 
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use yew::prelude::*;
 
 use crate::app::el::{El, el};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_lesson::path::{Path, WHOLE_COURSE};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use super::catalogue::Props;
 use super::thumbnail::thumbnail;

@@ -1,7 +1,7 @@
 //! Search results, with the reason for each match.
 
 use faultline_lesson::glossary::Term;
-use faultline_reader::search::{Field, Hit};
+use faultline_session::reader::search::{Field, Hit};
 use faultline_storage::review::Review;
 use yew::Html;
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_lesson::Step;
 use faultline_lesson::outline::LessonOutline;
 use faultline_lesson::question::Question;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::missed;
 use faultline_storage::review::Review;
 use faultline_systems::text::pluralise;

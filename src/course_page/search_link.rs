@@ -1,6 +1,6 @@
 //! The site menu's *Search*, which leads to the home page's search field.
 
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use gloo_timers::callback::Timeout;
 
 use crate::app::dom;

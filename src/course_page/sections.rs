@@ -6,8 +6,8 @@ mod practice;
 mod teach;
 mod tools;
 
-use faultline_sharing::Address;
-use faultline_sharing::menu::{self, Entry};
+use faultline_session::sharing::Address;
+use faultline_session::sharing::menu::{self, Entry};
 use futures_util::future::join;
 use yew::prelude::*;
 

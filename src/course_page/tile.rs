@@ -1,7 +1,7 @@
 //! A lesson's tile in the catalogue: its picture, title, duration, prerequisites and progress.
 
 use faultline_lesson::path::Path;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::review::Review;
 
 use super::thumbnail::thumbnail;

@@ -1,7 +1,7 @@
 //! The home page's tour: a tile for each idea, and the chosen one live on the stage.
 
 use faultline_page::tour::{demo_of, first_demo, lessons};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_view::theme::Theme;
 use yew::prelude::*;
 

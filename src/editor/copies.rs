@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_edits::Edits;
 use faultline_page::versions::{are_versions, history, is_default};
-use faultline_sharing::Story;
+use faultline_session::sharing::Story;
 use faultline_storage::copies::Saved;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use faultline_edits::{Editor, Edits, Place};
 use faultline_page::versions::OtherVersion;
-use faultline_sharing::{Address, Story};
+use faultline_session::sharing::{Address, Story};
 use faultline_storage::copies::{Origin, Saved};
 use wasm_bindgen::JsValue;
 

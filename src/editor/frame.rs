@@ -9,7 +9,7 @@ use std::rc::Rc;
 use faultline_edits::Edits;
 use faultline_page::copy::LessonCopy;
 use faultline_page::preview::{PreviewRequest, Unmarked};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use gloo_events::EventListener;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen_futures::spawn_local;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use faultline_edits::{CopyLinkError, Edits};
 use faultline_lesson::test_runner::Specification;
 use faultline_page::copy::LessonCopy;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::copies::Saved;
 
 use super::frame;

@@ -284,8 +284,8 @@ impl Open {
                 .child(el("h3").text("Further reading"))
                 .child(prose::blocks(&lesson.reading)),
         };
-        card.child(prose::trusted_html(faultline_exports::html::definitions(
-            &lesson.terms,
-        )))
+        card.child(prose::trusted_html(
+            faultline_session::exports::html::definitions(&lesson.terms),
+        ))
     }
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_edits::{Editor, Edits, Field, Place};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast as _;
 use yew::html::Scope;

@@ -5,7 +5,7 @@ use std::error::Error;
 use std::io::{Cursor, Write};
 
 use faultline_lesson::Lesson;
-use faultline_sharing::{MAX_ARCHIVE_BYTES, Story, Wording};
+use faultline_session::sharing::{MAX_ARCHIVE_BYTES, Story, Wording};
 use js_sys::{Array, Uint8Array};
 use web_sys::{Blob, File};
 use zip::ZipWriter;

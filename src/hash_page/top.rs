@@ -1,6 +1,6 @@
 //! The playground's header, and the keys that work anywhere on it.
 
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use yew::html::Scope;

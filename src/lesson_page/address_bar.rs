@@ -1,6 +1,6 @@
 //! The browser's address bar. The page updates it only if nothing else has changed it meanwhile.
 
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::app::dom;
 

@@ -5,7 +5,7 @@ use faultline_lesson::outline::GoalOutline;
 use faultline_lesson::path::Path;
 use faultline_page::completion::{Completion, Place};
 use faultline_practice::address::Route;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::results::GoalResult;
 use yew::prelude::*;
 

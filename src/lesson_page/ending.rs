@@ -1,7 +1,7 @@
 //! The end of a lesson on a projector: one closing question at a time, then the recap.
 
-use faultline_exports::html::unbroken;
 use faultline_page::state::{ClosingQuestion, Slide};
+use faultline_session::exports::html::unbroken;
 use yew::prelude::*;
 
 use super::{recap, vote};

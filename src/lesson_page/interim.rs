@@ -1,9 +1,9 @@
 //! A step's text while its run is still playing. Text that appears later is laid out invisibly, so
 //! that nothing shifts when it appears.
 
-use faultline_exports::html;
 use faultline_lesson::{Inline, Step};
 use faultline_page::narration::MainButton;
+use faultline_session::exports::html;
 
 use crate::app::el::{El, button_of, el};
 use crate::app::{dom, prose};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_page::Message;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::state::{Modal, Placement};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sim::Time;
 use faultline_view::arrangement::Shown;
 use faultline_view::picture::legend;

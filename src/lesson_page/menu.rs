@@ -1,7 +1,7 @@
 //! The drop-down menus of the header and the column.
 
-use faultline_sharing::Address;
-use faultline_sharing::menu::ENTRIES;
+use faultline_session::sharing::Address;
+use faultline_session::sharing::menu::ENTRIES;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::Element;

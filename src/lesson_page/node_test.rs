@@ -15,7 +15,7 @@ use faultline_lesson::{Course, Lesson};
 use faultline_page::Message;
 use faultline_run::Run;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_systems::stdio;
 use js_sys::Reflect;
 use wasm_bindgen_futures::spawn_local;

@@ -7,7 +7,7 @@ use faultline_experiments::{FindQuestion, Question, Summarise, find_question, su
 use faultline_page::experiment::StepControl;
 use faultline_run::{Recorded, RecordingRequest};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

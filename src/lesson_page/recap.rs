@@ -12,7 +12,7 @@ use faultline_lesson::{Lesson, Link, MainPart, Step};
 use faultline_page::completion::{Completion, goals_so_far};
 use faultline_page::state::RecapPage;
 use faultline_page::{Message, quiz, recap as taught};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::progress::Progress;
 use faultline_systems::text::pluralise;
 use faultline_view::theme::Theme;

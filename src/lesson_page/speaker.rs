@@ -10,7 +10,7 @@ pub mod window;
 use std::sync::OnceLock;
 
 use faultline_page::LessonState;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use gloo_events::EventListener;
 use js_sys::Uint8Array;
 use serde::Serialize;

@@ -9,7 +9,7 @@ use faultline_page::Message;
 use faultline_page::narration::StepEntry;
 use faultline_page::state::Modal;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use faultline_page::Message;
 use faultline_page::state::Modal;
 use faultline_run::Panes;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use yew::prelude::*;
 
 use super::paper::Paper;

@@ -4,9 +4,9 @@ pub mod browser;
 pub mod join;
 pub mod split;
 
-use faultline_exports::html::unbroken;
 use faultline_page::Message;
 use faultline_page::vote::{Outcome, Tally, Turnout, letter, percent};
+use faultline_session::exports::html::unbroken;
 use faultline_view::plural::pluralise;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;

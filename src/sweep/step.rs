@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sweeps::{Curves, StepSweep};
 use faultline_systems::SystemInfo;
 use wasm_bindgen_futures::spawn_local;

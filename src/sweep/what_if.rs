@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_page::LessonState;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sweeps::{Curves, Field, Form, Plan};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

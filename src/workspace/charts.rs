@@ -12,10 +12,10 @@ mod table;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_exports::{Export, ExportError, Format, millis};
 use faultline_page::metrics::chart_data::{self, Data};
 use faultline_page::metrics::names;
 use faultline_session::Session;
+use faultline_session::exports::{Export, ExportError, Format, millis};
 use faultline_session::samples::Samples;
 use faultline_sim::{Span, Time};
 use faultline_systems::MetricSpec;
@@ -398,7 +398,7 @@ impl Charts {
         if sampled.period.is_none() {
             let mut file = File::new();
             let player = &ctx.props().workspace.player;
-            player.read(|session| faultline_exports::table(session, table, file.text()));
+            player.read(|session| faultline_session::exports::table(session, table, file.text()));
             return finish(Ok(file));
         }
         let every = Some(sampled.samples.every());

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_reader::console::{Completion, Console, Entry};
+use faultline_session::reader::console::{Completion, Console, Entry};
+use faultline_session::sharing::Address;
 use faultline_session::{MAX_END, Session};
-use faultline_sharing::Address;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;

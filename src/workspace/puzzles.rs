@@ -6,7 +6,7 @@ use faultline_lesson::puzzle::Puzzle;
 use faultline_run::explore::Counterexample;
 use faultline_run::{Action, Run};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sim::FaultKind;
 use faultline_systems::PropertyReport;
 

@@ -7,11 +7,11 @@ mod picture;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_exports::{Export, ExportError, Format, millis};
 use faultline_page::share::image::Subject;
 use faultline_page::{LessonState, clock, panes};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::exports::{Export, ExportError, Format, millis};
+use faultline_session::sharing::Address;
 use faultline_sim::Span;
 use faultline_view::arrangement::Shown;
 use faultline_view::svg::escaped;

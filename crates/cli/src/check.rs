@@ -13,7 +13,7 @@ use faultline_run::explore::{
     Counterexample, Exploration, ExploreRequest, Explored, Outcome, Promise, Trial,
 };
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sim::{FaultKind, Span, Time};
 use faultline_systems::Lab;
 use faultline_systems::text::{grouped, listed};

@@ -14,7 +14,7 @@ use faultline_lessons::read_folder;
 use faultline_run::format::text::decode;
 use faultline_run::{Run, RunError};
 use faultline_session::playground;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_systems::{SystemInfo, find, protocol};
 
 use faultline_input::nearest::did_you_mean;

@@ -12,7 +12,7 @@ use std::process::ExitCode;
 use faultline_attempts::Headless;
 use faultline_compiler::{goals_of, incident_of};
 use faultline_lesson::goals::{Board, Goal, Kind, Line, Subject};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_systems::Lab;
 use faultline_systems::text::readable;
 

@@ -144,7 +144,9 @@ fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[SystemDefaults]) -> Lis
             name: system.name,
             title: system.title,
             summary: system.summary,
-            duration_ms: faultline_exports::millis(faultline_sim::Time::ZERO + system.duration),
+            duration_ms: faultline_session::exports::millis(
+                faultline_sim::Time::ZERO + system.duration,
+            ),
             params: defaults.iter().map(param).collect(),
             commands: system.commands,
             metrics: system.metrics,

@@ -6,8 +6,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use faultline_lesson::Course;
-use faultline_reader::console::{Completion, Console};
 use faultline_session::Session;
+use faultline_session::reader::console::{Completion, Console};
 use faultline_sim::Span;
 use faultline_systems::text::readable;
 use rustyline::completion::Completer;

@@ -8,7 +8,7 @@ use faultline_lesson::Course;
 use faultline_lesson::suite::{Suite, Verdict};
 use faultline_run::{Run, SavedRun, TimedCommand};
 use faultline_session::fit_to_cluster;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sim::{Span, Time};
 use faultline_systems::find;
 

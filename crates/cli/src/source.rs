@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use faultline_exports::MAX_FILE_BYTES;
 use faultline_run::{LinkError, SavedRun, link_in};
-use faultline_sharing::{Address, MAX_ARCHIVE_BYTES, Story};
+use faultline_session::exports::MAX_FILE_BYTES;
+use faultline_session::sharing::{Address, MAX_ARCHIVE_BYTES, Story};
 
 use crate::course::LessonsFolder;
 use crate::failure::Failure;

@@ -5,12 +5,12 @@ use std::process::ExitCode;
 
 use faultline_attempts::Headless;
 use faultline_compiler::{goals_of, offered_slider, sentences_at_stops, solution_in_words};
-use faultline_exports::html;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Course, Step};
-use faultline_reader::handout::closing_questions;
 use faultline_session::Session;
+use faultline_session::exports::html;
+use faultline_session::reader::handout::closing_questions;
 use faultline_view::display::Size;
 use faultline_view::svg::escaped;
 

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use faultline_page::site::gallery::{self, Exhibit, System};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_view::theme::Theme;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_lesson::path::Path;
 use faultline_lesson::{Lesson, Track};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_systems::text::pluralise;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

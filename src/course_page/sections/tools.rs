@@ -1,6 +1,6 @@
 //! The page that lists the tools.
 
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use super::card::{card, drawing, page};
 use crate::app::el::{El, el};

@@ -1,7 +1,7 @@
 //! A goal's card beside the stage: the checklist, the controls and the rules.
 
-use faultline_exports::html::unbroken;
 use faultline_lesson::goals::{Kind, Line, Mark, moves_text};
+use faultline_session::exports::html::unbroken;
 use faultline_view::Topology;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The layout of a goal's page, with its heading, task and verdict.
 
-use faultline_exports::html::{self, unbroken};
 use faultline_lesson::goals::{Kind, Mark, Verdict};
 use faultline_page::Message;
 use faultline_page::goal::ActiveGoal;
+use faultline_session::exports::html::{self, unbroken};
 use yew::prelude::*;
 
 use super::card::{for_device, sign, slot};

@@ -8,7 +8,7 @@ use faultline_page::practice::choosing::{self, Pool};
 use faultline_page::practice::{self, Host, Next, Practice};
 use faultline_practice::address::{DamagedAddress, PRACTICE, Route};
 use faultline_practice::{Problem, ProblemError, Topic};
-use faultline_sharing::{Address, menu};
+use faultline_session::sharing::{Address, menu};
 use faultline_sim::{Purpose, Stream};
 use faultline_storage::{Full, Store};
 use wasm_bindgen_futures::spawn_local;

@@ -1,10 +1,10 @@
 //! The markup around a problem's stage: the question, the answer and the feedback.
 
-use faultline_exports::html::unbroken;
 use faultline_page::practice::{Feedback, Practice, answer_with};
 use faultline_practice::address::{PRACTICE, Route};
 use faultline_practice::typed::MAX_CHARS;
-use faultline_sharing::Address;
+use faultline_session::exports::html::unbroken;
+use faultline_session::sharing::Address;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -10,7 +10,7 @@ use faultline_page::Message;
 use faultline_page::brief::{ActiveBrief, LessonBriefs};
 use faultline_page::goal::GoalMessage;
 use faultline_run::Run;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use futures_util::future::join3;
 use yew::prelude::*;
 
@@ -21,9 +21,8 @@ use crate::app::el::{El, button_of, el};
 use crate::app::header::home_link;
 use crate::app::storage::Local;
 use crate::content::{LoadFailed, load_style};
-use crate::lesson_page::goal;
-use crate::lesson_page::menu;
 use crate::lesson_page::view::{LoadedActivity, PageView, Screen};
+use crate::lesson_page::{goal, menu};
 use crate::workspace::keys::Press;
 use crate::workspace::panel::Panel;
 

@@ -4,7 +4,7 @@ use faultline_lesson::Lesson;
 use faultline_page::panes;
 use faultline_page::studio::results::{FOOTNOTE, Row, is_crowded};
 use faultline_page::studio::{StudioDialog, StudioMessage, machine_faults};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_studio::design::Item;
 use yew::prelude::*;
 

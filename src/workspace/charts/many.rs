@@ -11,7 +11,7 @@ use faultline_page::metrics::names;
 use faultline_page::panes;
 use faultline_run::{RecordingRequest, Run};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sim::Time;
 use faultline_sweeps::statistics::{Histogram, Summary};
 use faultline_sweeps::{EarlyEnds, SeedResult, Sweep, metrics};

@@ -5,7 +5,7 @@ use faultline_lesson::Course;
 use faultline_page::clock;
 use faultline_run::Run;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sim::Time;
 use faultline_systems::MetricValue;
 

@@ -24,7 +24,7 @@ use faultline_e2e::size::{ENGINE_BYTES_MAX, engine_gzip_bytes};
 use faultline_e2e::{Page, Visit, visit};
 use faultline_lessons::read_folder;
 use faultline_run::Run;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 

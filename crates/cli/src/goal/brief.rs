@@ -11,7 +11,7 @@ use faultline_lesson::goals::translate::Translator;
 use faultline_lesson::goals::{Goal, Line};
 use faultline_run::Run;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_studio::design::Design;
 use serde_json::{Map, Value, json};
 

@@ -11,7 +11,7 @@ use faultline_lesson::goals::{Board, Goal, Kind, Mark};
 use faultline_lesson::suite::Verdict;
 use faultline_run::Run;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use serde::{Deserialize, Serialize};
 
 use crate::failure::{Failure, say};

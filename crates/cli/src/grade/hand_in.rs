@@ -6,7 +6,7 @@ use faultline_lesson::Course;
 use faultline_lesson::goals::{Goal, Kind};
 use faultline_run::format::text::decode;
 use faultline_run::{MAX_CODE_BYTES, Run, SavedRun, link_in};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::backup::Backup;
 use html_escape::decode_html_entities;
 

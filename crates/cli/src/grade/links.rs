@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline_run::link_in;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 /// The characters that may surround a link in prose, a table, Markdown, HTML or rich text.
 const DELIMITERS: &str = "<>()[]{}\"'`*,;|\\，。；、";

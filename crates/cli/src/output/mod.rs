@@ -11,8 +11,8 @@ pub mod table;
 use std::io::Write;
 
 use clap::ValueEnum;
-use faultline_exports::{Export, ExportError};
 use faultline_session::Session;
+use faultline_session::exports::{Export, ExportError};
 use faultline_sim::Span;
 use faultline_systems::studio::explain::explain;
 use faultline_systems::text::readable;
@@ -103,14 +103,18 @@ pub fn write(
         }
         Format::Svg => Ok(out.write_all(svg::picture(session.lab(0)).as_bytes())?),
         Format::Json => write_json(session, mismatch, out),
-        Format::Jsonl => write_export(session, faultline_exports::Format::JsonLines, out),
-        Format::History => write_export(session, faultline_exports::Format::History, out),
-        Format::Shiviz => write_export(session, faultline_exports::Format::ShiViz, out),
+        Format::Jsonl => write_export(session, faultline_session::exports::Format::JsonLines, out),
+        Format::History => write_export(session, faultline_session::exports::Format::History, out),
+        Format::Shiviz => write_export(session, faultline_session::exports::Format::ShiViz, out),
         Format::Csv => {
             let every = sampling.every;
-            write_export(session, faultline_exports::Format::Csv { every }, out)
+            write_export(
+                session,
+                faultline_session::exports::Format::Csv { every },
+                out,
+            )
         }
-        Format::Run => write_export(session, faultline_exports::Format::RunFile, out),
+        Format::Run => write_export(session, faultline_session::exports::Format::RunFile, out),
     }
 }
 
@@ -119,7 +123,7 @@ fn write_json(
     mismatch: Option<u64>,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
-    let mut object = Export::new(session, 0, faultline_exports::Format::Json)?.finish()?;
+    let mut object = Export::new(session, 0, faultline_session::exports::Format::Json)?.finish()?;
     // Only on a mismatch, so that a faithful replay prints the same bytes as the original run.
     if let Some(saved) = mismatch {
         let fields = format!(r#""replays_differently":true,"saved_fingerprint":"{saved:016x}","#);
@@ -147,7 +151,7 @@ fn write_answers(session: &Session, pane: usize, out: &mut dyn Write) -> Result<
 
 fn write_export(
     session: &Session,
-    format: faultline_exports::Format,
+    format: faultline_session::exports::Format,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
     let mut export = Export::new(session, 0, format)?;

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use faultline_exports::millis;
+use faultline_session::exports::millis;
 use faultline_sim::Time;
 use faultline_sweeps::{EarlyEnds, Metric};
 use faultline_systems::Values;

@@ -1,7 +1,7 @@
 //! A quiz as numbered papers to print, or as their keys.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
-use faultline_exports::html::{document as page, unbroken};
+use faultline_session::exports::html::{document as page, unbroken};
 use faultline_view::svg::escaped;
 
 use super::Quiz;

@@ -7,7 +7,7 @@ use faultline_lesson::parser::Files;
 use faultline_lesson::test_runner::{Case, retest};
 use faultline_lessons::read_folder;
 use faultline_run::recording::{RecordingPane, RecordingRequest};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sim::{Purpose, Stream};
 use faultline_tapes::engine;
 use serde_json::Value;

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use faultline_run::{Run, SavedRun, TimedCommand};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use serde_json::json;
 
 use crate::scratch::{Scratch, call};

@@ -1,7 +1,7 @@
 //! `faultline grade`, and the exit codes that `run` and `check` give on request.
 
 use faultline_lesson::suite::Feedback;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use serde_json::{Value, json};
 
 use crate::scratch::Scratch;

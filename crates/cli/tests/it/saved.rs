@@ -2,7 +2,7 @@
 
 use faultline_lessons::read_folder;
 use faultline_run::SavedRun;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::scratch::{Scratch, call, pinned};
 

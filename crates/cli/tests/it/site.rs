@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use faultline_lesson::goals::Goal;
 use faultline_lesson::{Block, Course, Inline, Lesson};
-use faultline_reader::search::{Corpus, Index};
+use faultline_session::reader::search::{Corpus, Index};
 use serde_json::Value;
 use walkdir::WalkDir;
 

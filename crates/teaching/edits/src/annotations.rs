@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use faultline_exports::html;
 use faultline_lesson::{Annotations, Lesson, Step};
+use faultline_session::exports::html;
 
 use crate::apply::Edited;
 

@@ -2,7 +2,7 @@
 //! the same way as a run.
 
 use faultline_run::{LINK_VERSION, decode, encode, from_bytes};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::file::{Edits, FORMAT, FileError, MAX_FILE_BYTES};
 

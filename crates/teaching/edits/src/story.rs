@@ -5,7 +5,7 @@ use faultline_lesson::parser::prose::FEEDBACK;
 use faultline_lesson::parser::snippet::for_file;
 use faultline_lesson::sentences::PART_BREAK;
 use faultline_lesson::{Block, Lesson, Step, plain};
-use faultline_sharing::{StepWording, Story, StoryStep, Wording};
+use faultline_session::sharing::{StepWording, Story, StoryStep, Wording};
 use faultline_view::arrangement::Shown;
 
 use crate::apply::{CLOSING, CONTINUE, Edited, notes_heading};

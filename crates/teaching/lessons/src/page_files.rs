@@ -28,7 +28,7 @@ use std::collections::BTreeMap;
 use faultline_compiler::{Selection, as_shown, goals_of, incident_of, practice_of, sweeps_of};
 use faultline_lesson::test_runner::Specification;
 use faultline_lesson::{Course, Lesson, plain};
-use faultline_reader::search::Corpus;
+use faultline_session::reader::search::Corpus;
 
 use crate::{Playgrounds, thumbnail};
 

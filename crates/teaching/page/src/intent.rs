@@ -4,8 +4,8 @@
 use faultline_experiments::Question;
 use faultline_lesson::Check;
 use faultline_lesson::puzzle::Puzzle;
-use faultline_reader::console::Staged;
 use faultline_run::{Action, Run};
+use faultline_session::reader::console::Staged;
 use faultline_view::Selection;
 use faultline_view::display::Rect;
 use faultline_view::mechanism::ring_key::KeyMove;

@@ -1,9 +1,9 @@
 //! The text that the page shows while the picture moves. A step's text describes one moment, so it
 //! is not yet true during the lead-in, and no longer true once its button has been pressed.
 
-use faultline_exports::html::unbroken;
 use faultline_lesson::lead_in::WATCH;
 use faultline_lesson::{Inline, Lesson, Step, sentences};
+use faultline_session::exports::html::unbroken;
 
 use crate::LessonState;
 use crate::captions::NEW_RUN;

@@ -3,7 +3,7 @@
 use faultline_lesson::Lesson;
 use faultline_run::{LinkError, SavedComparison, SavedRun};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 /// The first version of links and run files that has fingerprints.
 pub const FINGERPRINTS_SINCE: u8 = 3;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use faultline_experiments::{FindQuestion, Summarise};
 use faultline_lesson::question::Question;
 use faultline_lesson::suite::Feedback;
-use faultline_reader::walkthrough::Screens;
 use faultline_run::{Panes, Recorded, RecordingRequest};
+use faultline_session::reader::walkthrough::Screens;
 use faultline_storage::progress::Progress;
 
 use crate::Timer;

@@ -1,9 +1,9 @@
 //! The page's words about the stage: its heading, the text beneath it, and the main button.
 
-use faultline_exports::html::unbroken;
 use faultline_lesson::suite::Feedback;
 use faultline_lesson::{Inline, Step, direction, sentences};
-use faultline_reader::walkthrough::Onward;
+use faultline_session::exports::html::unbroken;
+use faultline_session::reader::walkthrough::Onward;
 
 use crate::LessonState;
 use crate::experiment::Report;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_lesson::Lesson;
 use faultline_run::{Run, SavedComparison, SavedRun};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::activity::Activity;
 use crate::panel::Panel;

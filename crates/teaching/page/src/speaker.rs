@@ -3,10 +3,10 @@
 
 mod stopwatch;
 
-use faultline_exports::html;
 use faultline_lesson::question::Question;
 use faultline_lesson::{Block, Step};
-use faultline_reader::walkthrough::Onward;
+use faultline_session::exports::html;
+use faultline_session::reader::walkthrough::Onward;
 use faultline_sim::Status;
 use faultline_view::View;
 use faultline_view::arrangement::Shown;

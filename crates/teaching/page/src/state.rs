@@ -16,8 +16,8 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_lesson::Lesson;
-use faultline_reader::walkthrough::Walkthrough;
 use faultline_session::Session;
+use faultline_session::reader::walkthrough::Walkthrough;
 
 use crate::activity::ActivitySlot;
 use crate::captions::Captioning;

@@ -26,7 +26,7 @@ use std::rc::Rc;
 use faultline_briefs::{Brief, design_in};
 use faultline_run::Run;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_sim::Time;
 use faultline_studio::design::{Design, Item, Kind};
 use faultline_studio::explain::{Explanation, explain};

@@ -22,8 +22,8 @@ mod tools;
 
 use std::collections::VecDeque;
 
-use faultline_reader::walkthrough::{Onward, Request, Walkthrough};
-use faultline_sharing::Address;
+use faultline_session::reader::walkthrough::{Onward, Request, Walkthrough};
+use faultline_session::sharing::Address;
 
 use crate::activity::{ActivitySlot, Entry};
 use crate::journey::main_steps_done;

@@ -3,7 +3,7 @@
 use faultline_attempts::Puzzles;
 use faultline_lesson::Course;
 use faultline_run::designs::{Design, Designs};
-use faultline_sharing::Story;
+use faultline_session::sharing::Story;
 
 use crate::history::{self, Version};
 use crate::progress::Progress;

@@ -9,7 +9,7 @@ use std::fmt;
 use faultline_attempts::Puzzles;
 use faultline_lesson::Course;
 use faultline_run::Run;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::recovery::set_aside;
 use crate::{Full, Store, briefs, history, incidents, missed, practice, revealed, shown};

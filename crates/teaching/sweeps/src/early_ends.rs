@@ -2,8 +2,8 @@
 
 use std::fmt::{self, Display};
 
-use faultline_exports::millis;
 use faultline_run::outcome::SeedResult;
+use faultline_session::exports::millis;
 use faultline_sim::Time;
 use faultline_systems::EarlyEnd;
 use faultline_systems::text::listed;

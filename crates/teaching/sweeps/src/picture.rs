@@ -2,7 +2,7 @@
 
 use std::mem::take;
 
-use faultline_exports::html::element;
+use faultline_session::exports::html::element;
 use faultline_systems::ParamKind;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line};

@@ -1,7 +1,7 @@
 //! A sweep's numbers: rounded in a table for people, and exact in CSV and JSON.
 
-use faultline_exports::html::element;
 use faultline_input::csv::{Cell, row};
+use faultline_session::exports::html::element;
 use faultline_sim::Span;
 use faultline_systems::{Value, Values};
 use faultline_view::chart::number;

@@ -1,6 +1,6 @@
 //! Choosing the heights of a figure's pictures.
 
-use faultline_reader::figure::{Figure, Width};
+use faultline_session::reader::figure::{Figure, Width};
 use faultline_view::display::{DisplayList, Geometry, Size, Weight};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;

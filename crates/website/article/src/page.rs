@@ -7,9 +7,9 @@ mod figure;
 mod paths;
 mod prose;
 
-use faultline_exports::html;
 use faultline_lesson::{Course, Lesson};
-use faultline_sharing::menu;
+use faultline_session::exports::html;
+use faultline_session::sharing::menu;
 use faultline_view::svg::escaped;
 
 pub(crate) use chart::chart;

@@ -2,8 +2,8 @@
 
 use faultline_lesson::goals::Goal;
 use faultline_lesson::{Block, Inline};
-use faultline_reader::figure::Figure;
 use faultline_run::Run;
+use faultline_session::reader::figure::Figure;
 use faultline_sweeps::Plan;
 use faultline_view::display::Size;
 use serde::{Deserialize, Serialize};

@@ -3,8 +3,8 @@
 use faultline_compiler::screens::views;
 use faultline_compiler::stops::{Stops, StopsError, amount};
 use faultline_lesson::{Course, Lesson};
-use faultline_reader::figure::Figure;
 use faultline_run::{Panes, Run};
+use faultline_session::reader::figure::Figure;
 use faultline_session::{Session, fitted_to_cluster};
 use faultline_systems::text::capitalised;
 use faultline_systems::{ParamKind, ParamSpec, Value};

@@ -5,12 +5,12 @@ use std::path::Path;
 use faultline_article::{Article, Edition, Solutions};
 use faultline_compiler::compile;
 use faultline_compiler::screens::views;
-use faultline_exports::html;
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Block, Course, Lesson};
-use faultline_reader::figure::{Figure, Width, shapes};
-use faultline_reader::handout;
-use faultline_sharing::Address;
+use faultline_session::exports::html;
+use faultline_session::reader::figure::{Figure, Width, shapes};
+use faultline_session::reader::handout;
+use faultline_session::sharing::Address;
 use faultline_view::Tone;
 use faultline_view::theme::Theme;
 

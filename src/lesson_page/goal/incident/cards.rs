@@ -1,9 +1,9 @@
 //! The panel beneath the on-call console: the task for the current act (phase) of an incident, and
 //! the causes, actions or settings to choose from.
 
-use faultline_exports::html::unbroken;
 use faultline_lesson::goals::{Board, Kind, Offer};
 use faultline_page::goal::ActiveGoal;
+use faultline_session::exports::html::unbroken;
 use yew::prelude::*;
 
 use super::screen::ConsoleView;

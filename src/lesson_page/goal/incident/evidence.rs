@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use faultline_exports::html::unbroken;
 use faultline_incidents::{Entry, EntryKind, Level, LogLine, Reading};
 use faultline_lesson::goals::Kind;
 use faultline_page::Message;
 use faultline_page::incident::{Evidence, EvidenceTab};
+use faultline_session::exports::html::unbroken;
 use faultline_view::theme::Theme;
 use yew::prelude::*;
 

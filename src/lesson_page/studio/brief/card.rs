@@ -1,12 +1,12 @@
 //! The card beside a brief's board: the promises that the design must keep, and beneath them the
 //! brief's terms, the scores or a part's settings.
 
-use faultline_exports::html::unbroken;
 use faultline_lesson::goals::{Line, Mark};
 use faultline_page::brief::{BriefMessage, Panel, ScoreRow};
 use faultline_page::goal::Author;
 use faultline_page::studio::StudioMessage;
-use faultline_sharing::Address;
+use faultline_session::exports::html::unbroken;
+use faultline_session::sharing::Address;
 use faultline_studio::design::Item;
 
 use super::BriefView;

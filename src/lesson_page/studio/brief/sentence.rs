@@ -1,8 +1,8 @@
 //! The area beneath a brief's board: the current task, test progress or verdict, and the buttons.
 
-use faultline_exports::html::unbroken;
 use faultline_page::brief::{BriefMessage, Panel, Pointer};
 use faultline_page::goal::{Author, GoalMessage};
+use faultline_session::exports::html::unbroken;
 
 use super::BriefView;
 use crate::app::el::{El, button_of, el};

@@ -5,7 +5,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use faultline_e2e::{Page, Visit, visit};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
 
 use super::support::course::COURSE;

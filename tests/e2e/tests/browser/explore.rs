@@ -3,7 +3,7 @@
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 use faultline_run::{Panes, Run};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, open_panel};

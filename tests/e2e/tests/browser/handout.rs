@@ -10,8 +10,8 @@ use faultline_e2e::{Page, Visit, visit};
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::Files;
 use faultline_lessons::read_folder;
-use faultline_reader::handout::{closing_questions, worksheet_with_goals};
 use faultline_session::Session;
+use faultline_session::reader::handout::{closing_questions, worksheet_with_goals};
 
 use super::support::cli::faultline;
 use super::support::course;

@@ -5,7 +5,7 @@ use std::{env, fs};
 
 use anyhow::{Context as _, Result};
 use faultline_e2e::{Page, Visit, visit};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use serde_json::Value;
 
 use super::support::cli::faultline;

@@ -3,7 +3,7 @@
 use anyhow::Result;
 use faultline_e2e::Page;
 use faultline_run::Run;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use super::print;
 

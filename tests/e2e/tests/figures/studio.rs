@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use faultline_e2e::Page;
 use faultline_run::Run;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use serde_json::json;
 use tokio::time::sleep;
 

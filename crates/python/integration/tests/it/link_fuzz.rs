@@ -5,7 +5,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use faultline_run::{MAX_RUN_BYTES, Run, TimedCommand};
 use faultline_script::memory;
-use faultline_sharing::{Address, Story};
+use faultline_session::sharing::{Address, Story};
 use faultline_testing::seeds;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 

@@ -3,7 +3,7 @@
 use faultline_lesson::{Course, Lesson};
 use faultline_run::{Engine as _, Run, SavedRun};
 use faultline_session::Session;
-use faultline_sharing::{Story, StoryStep};
+use faultline_session::sharing::{Story, StoryStep};
 use faultline_sim::{Span, Time};
 use faultline_systems::{Values, registry};
 use faultline_testing::seeds;

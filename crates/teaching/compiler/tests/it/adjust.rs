@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use faultline_lesson::Course;
-use faultline_reader::figure::Figure;
 use faultline_run::{Panes, Run, RunError};
+use faultline_session::reader::figure::Figure;
 use faultline_session::{Session, playground};
 use faultline_sim::{Span, Time};
 use faultline_sweeps::{Curves, Plan};

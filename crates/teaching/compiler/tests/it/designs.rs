@@ -3,7 +3,7 @@
 use faultline_lesson::{Course, Lesson};
 use faultline_run::{Panes, Run, SavedRun, TimedCommand};
 use faultline_session::Session;
-use faultline_sharing::{Story, StoryStep};
+use faultline_session::sharing::{Story, StoryStep};
 use faultline_sim::Time;
 use faultline_sweeps::{Curves, Field, Form, Plan};
 use faultline_systems::studio::{INFO, design_of};

@@ -5,9 +5,9 @@ mod shiviz;
 
 use std::collections::BTreeMap;
 
-use faultline_exports::{Export, Format};
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
+use faultline_session::exports::{Export, Format};
 use faultline_sim::{Span, Time};
 use faultline_systems::MetricValue;
 use serde_json::Value;

@@ -1,11 +1,11 @@
 //! Format 3's additions to a lesson: terms, feedback, checked figures and a place in the syllabus.
 
 use faultline_compiler::{Selection, compile, lint};
-use faultline_exports::html;
 use faultline_lesson::parser::Files;
-use faultline_reader::handout;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::exports::html;
+use faultline_session::reader::handout;
+use faultline_session::sharing::Address;
 
 const TOML: &str = "01-tiny/lesson.toml";
 const MD: &str = "01-tiny/lesson.md";

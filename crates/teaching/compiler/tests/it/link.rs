@@ -3,7 +3,7 @@
 use faultline_run::{
     LinkError, MAX_COMMANDS, MAX_LINK_CHARS, MAX_TIME_NS, Pane, Panes, Run, TimedCommand,
 };
-use faultline_sharing::{Address, AddressError};
+use faultline_session::sharing::{Address, AddressError};
 use faultline_testing::seeds;
 
 use crate::fuzz::{Random, any_run};

@@ -1,8 +1,8 @@
 //! The terminal, the chat and the latest events say what became of a write.
 
 use faultline_lesson::Course;
-use faultline_reader::console::Console;
 use faultline_run::Run;
+use faultline_session::reader::console::Console;
 use faultline_session::{Session, playground};
 use faultline_sim::{Span, Time};
 use faultline_systems::find;

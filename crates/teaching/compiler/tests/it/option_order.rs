@@ -2,8 +2,8 @@
 
 use faultline_compiler::compile;
 use faultline_lesson::{Course, Lesson, Step};
-use faultline_reader::walkthrough::Walkthrough;
 use faultline_session::Session;
+use faultline_session::reader::walkthrough::Walkthrough;
 
 use crate::lessons::course;
 

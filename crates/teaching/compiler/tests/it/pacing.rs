@@ -1,9 +1,9 @@
 //! Slow motion makes quick messages visible, within a bounded delay and without changing the run.
 
 use faultline_lesson::Course;
-use faultline_reader::pacing::{Frame, Pacer};
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
+use faultline_session::reader::pacing::{Frame, Pacer};
 use faultline_sim::Time;
 
 const FRAME_SECONDS: f64 = 1.0 / 60.0;

@@ -2,7 +2,7 @@
 
 use faultline_compiler::Selection;
 use faultline_lesson::parser::Files;
-use faultline_reader::search::{Corpus, Field, Index};
+use faultline_session::reader::search::{Corpus, Field, Index};
 use faultline_sim::{Purpose, Stream};
 
 use crate::lessons::{course, lessons};

@@ -5,7 +5,7 @@ use faultline_lesson::suite::Feedback;
 use faultline_run::designs::Designs;
 use faultline_run::format::v0;
 use faultline_run::{Run, SavedRun, link};
-use faultline_sharing::{Address, Story};
+use faultline_session::sharing::{Address, Story};
 use faultline_studio::design::Design;
 use faultline_sweeps::{Curves, Plan};
 use serde_json::{Value, json};

@@ -2,10 +2,10 @@
 
 use faultline_compiler::lint;
 use faultline_lesson::{Course, Lesson};
-use faultline_reader::handout;
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
-use faultline_sharing::{Address, Story, StoryStep};
+use faultline_session::reader::handout;
+use faultline_session::sharing::{Address, Story, StoryStep};
 
 const SECOND_NS: u64 = 1_000_000_000;
 /// Text with characters that are special in Markdown, TOML or HTML.

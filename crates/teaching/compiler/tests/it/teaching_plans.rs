@@ -2,7 +2,7 @@
 //! prerequisites and times.
 
 use faultline_lesson::Course;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::lessons::course;
 

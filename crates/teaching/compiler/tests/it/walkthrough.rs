@@ -1,8 +1,8 @@
 //! Steps, votes and presenting, driven as the page drives them.
 
 use faultline_lesson::Course;
-use faultline_reader::walkthrough::{Arrival, Onward, Request, Screens, Walkthrough};
 use faultline_session::Session;
+use faultline_session::reader::walkthrough::{Arrival, Onward, Request, Screens, Walkthrough};
 use faultline_sim::Time;
 
 use crate::lessons::course;

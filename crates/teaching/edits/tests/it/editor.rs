@@ -1,7 +1,7 @@
 //! The editor's list, Undo and stories.
 
 use faultline_edits::{Editor, Edits, Field, Place};
-use faultline_sharing::{Address, Story};
+use faultline_session::sharing::{Address, Story};
 
 use crate::steps::capture;
 use crate::{compat_file, editor_at, ids, messages, original};

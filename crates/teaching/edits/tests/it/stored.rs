@@ -3,7 +3,7 @@
 use faultline_edits::{CopyLinkError, Editor, Edits, Field, Material};
 use faultline_lesson::plain;
 use faultline_run::{LINK_VERSION, decode};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 

@@ -3,7 +3,7 @@
 use faultline_compiler::Selection;
 use faultline_edits::Edits;
 use faultline_lesson::parser::Files;
-use faultline_sharing::Story;
+use faultline_session::sharing::Story;
 
 use crate::{COURSE, SELECTION, messages, original};
 

@@ -1,9 +1,9 @@
 //! An instructor's words reach students as they were typed.
 
 use faultline_edits::{Editor, Field, Place};
-use faultline_exports::html;
 use faultline_lesson::parser::{Diagnostics, Source, prose, snippet};
 use faultline_lesson::{Block, Inline, plain, sentences};
+use faultline_session::exports::html;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 

@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use faultline_briefs::{Brief, Score};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::briefs::{BriefWork, Win};
 use faultline_storage::results::GoalResult;
 use faultline_storage::shown::Shown;

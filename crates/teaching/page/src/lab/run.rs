@@ -7,7 +7,7 @@
 use std::fmt;
 
 use faultline_lesson::Lesson;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use super::own_text::anonymise_designs;
 use crate::LessonState;

@@ -1,7 +1,7 @@
 //! How the cursor moves from one frame to the next.
 
-use faultline_reader::pacing::{Frame, Pacer};
 use faultline_session::Session;
+use faultline_session::reader::pacing::{Frame, Pacer};
 use faultline_sim::Time;
 
 use super::captions::Captions;

@@ -1,8 +1,10 @@
 //! The data files of *Share*. Where the stage shows an experiment's result, they hold that result.
 
 use faultline_experiments::{Figure, Figures, Outcome, Side, Summary};
-use faultline_exports::{Export, ExportError, Format, MeasuredRun, Measurement, Results, RunName};
 use faultline_run::Run;
+use faultline_session::exports::{
+    Export, ExportError, Format, MeasuredRun, Measurement, Results, RunName,
+};
 use faultline_sim::Time;
 
 use crate::LessonState;

@@ -2,7 +2,7 @@
 
 use faultline_run::SavedComparison;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::state::Placement;
 use crate::{Effect, LessonState, Timer};

@@ -1,6 +1,6 @@
 //! Handling intents from the parts of the workspace.
 
-use faultline_reader::console::Staged;
+use faultline_session::reader::console::Staged;
 use faultline_sim::Time;
 use faultline_view::Selection;
 use faultline_view::arrangement::Shown;

@@ -1,6 +1,6 @@
 //! Teaching a class: presenter mode, the remote control and the speaker view.
 
-use faultline_reader::walkthrough::{Onward, Request};
+use faultline_session::reader::walkthrough::{Onward, Request};
 
 use crate::keys::{Mode, Press};
 use crate::panel::Panel;

@@ -1,9 +1,9 @@
 //! Handling each hot-key, and the button for it.
 
-use faultline_reader::walkthrough::Request;
 use faultline_run::Panes;
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::reader::walkthrough::Request;
+use faultline_session::sharing::Address;
 use faultline_sim::Time;
 use faultline_view::Selection;
 use faultline_view::arrangement::Shown;

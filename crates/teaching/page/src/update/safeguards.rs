@@ -1,7 +1,7 @@
 //! Guards against accidental presses in front of a class, which could reveal an answer or lose a
 //! vote. Every press passes through here before it reaches a goal or the lesson.
 
-use faultline_reader::walkthrough::Onward;
+use faultline_session::reader::walkthrough::Onward;
 use faultline_sim::Time;
 
 use crate::keys::Press;

@@ -1,9 +1,9 @@
 //! Moves the lesson from one step to the next and back, and saves the reader's progress.
 
 use faultline_lesson::plain;
-use faultline_reader::walkthrough::{Arrival, Onward};
 use faultline_run::{RunError, TimedCommand};
 use faultline_session::Session;
+use faultline_session::reader::walkthrough::{Arrival, Onward};
 use faultline_sim::Span;
 use faultline_storage::progress::LessonProgress;
 use faultline_view::mechanism::FAULT_BUTTONS;

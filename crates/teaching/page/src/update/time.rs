@@ -1,6 +1,6 @@
 //! Time on the page: playing, pausing, and running on in the playground.
 
-use faultline_reader::walkthrough::Onward;
+use faultline_session::reader::walkthrough::Onward;
 use faultline_session::{MAX_END, Session};
 use faultline_sim::Time;
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_page::{Effect, Notice, link};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::support::{COURSE, SHARDING, Tab, opening, pinned};
 

@@ -8,7 +8,7 @@ use faultline_page::brief::{ActiveBrief, BriefMessage, Pointer};
 use faultline_page::goal::{Author, GoalMessage, Records as _};
 use faultline_page::studio::words::choice_help;
 use faultline_page::studio::{Edit, Offer, StudioMessage, machine_faults};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::briefs::BriefWork;
 use faultline_storage::results::GoalResult;
 use faultline_storage::studio;

@@ -8,7 +8,7 @@ use faultline_page::journey::Journey;
 use faultline_page::keys::Press;
 use faultline_page::preview::{Aspect, PreviewRequest, Unmarked};
 use faultline_page::{Effect, Message};
-use faultline_reader::handout::edited_worksheet;
+use faultline_session::reader::handout::edited_worksheet;
 
 use crate::support::{BULLY, COURSE, Tab, assert_says, copy_of, original, pinned};
 

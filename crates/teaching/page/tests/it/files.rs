@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use faultline_experiments::{Side, questions};
-use faultline_exports::{ExportError, Format};
 use faultline_page::clock;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
@@ -12,6 +11,7 @@ use faultline_page::playback::HasPlayback as _;
 use faultline_page::share::animation::SIZE;
 use faultline_page::share::image::Subject;
 use faultline_run::Panes;
+use faultline_session::exports::{ExportError, Format};
 use faultline_session::samples::Samples;
 use faultline_sim::Span;
 use faultline_systems::MetricValue;
@@ -205,7 +205,7 @@ fn the_charts_tab_samples_the_results_period_and_agrees_with_its_file() {
         let mut samples = Samples::new(session, every);
         assert!(samples.step(end, u64::MAX));
         let mut charted = String::new();
-        faultline_exports::table(session, samples.table(), &mut charted);
+        faultline_session::exports::table(session, samples.table(), &mut charted);
         let charted = csv::read(&charted).unwrap();
 
         let saved = table(&tab, Format::Csv { every: Some(every) });

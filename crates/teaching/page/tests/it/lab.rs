@@ -8,7 +8,7 @@ use faultline_page::goal::GoalMessage;
 use faultline_page::lab::{ENDING, Refusal, SentRun, Snapshot, Task, own_text};
 use faultline_page::studio::{Studio, StudioDialog, StudioMessage};
 use faultline_run::{Run, decode};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::support::{COURSE, Device, LAST_STEP, STALE_READ, Tab, assert_says, opening};
 

@@ -5,7 +5,7 @@ use faultline_page::share::encoder::Encoder;
 use faultline_page::share::image::Subject;
 use faultline_page::state::ViewChoice;
 use faultline_page::{Message, clock};
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_view::arrangement::Shown;
 use faultline_view::theme::Theme;
 

@@ -9,7 +9,7 @@ use faultline_page::playback::HasPlayback as _;
 use faultline_page::state::Modal;
 use faultline_page::{Control, Effect, Message, Notice};
 use faultline_run::Run;
-use faultline_sharing::{Address, Story, StoryStep};
+use faultline_session::sharing::{Address, Story, StoryStep};
 use faultline_view::display::{DisplayList, Size, TargetKind};
 use faultline_view::mechanism;
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::playback::HasPlayback as _;
-use faultline_reader::console::Console;
+use faultline_session::reader::console::Console;
 
 use crate::support::{COURSE, Tab, assert_says, opening};
 

@@ -1,6 +1,6 @@
 //! The worksheet that the page prints for a class.
 
-use faultline_reader::handout::worksheet_with_goals;
+use faultline_session::reader::handout::worksheet_with_goals;
 use faultline_view::svg::escaped;
 
 use crate::support::{BULLY, Tab, assert_says};

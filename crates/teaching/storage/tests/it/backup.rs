@@ -1,5 +1,5 @@
 use faultline_run::designs::Designs;
-use faultline_sharing::Story;
+use faultline_session::sharing::Story;
 use faultline_storage::Store;
 use faultline_storage::backup::Backup;
 use faultline_storage::draft::Draft;

@@ -6,7 +6,7 @@ use faultline_attempts::Puzzles;
 use faultline_incidents::Report;
 use faultline_lesson::outline::{LessonOutline, Outline};
 use faultline_lesson::question::Question;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::backup::Backup;
 use faultline_storage::progress::Progress;
 use faultline_storage::recovery::recover;

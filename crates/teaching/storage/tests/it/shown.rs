@@ -2,7 +2,7 @@
 
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::results::reset;
 use faultline_storage::shown::Shown;
 

@@ -1,7 +1,7 @@
 //! An article's parts as HTML.
 
 use faultline_lesson::goals::Goal;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_view::svg::escaped;
 
 use super::{ROOT, figure, prose};

@@ -1,7 +1,7 @@
 //! A figure of a run: its stills, and the controls that `static/article/figure.js` activates.
 
 use faultline_lesson::Lesson;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_view::display::Size;
 use faultline_view::svg::escaped;
 use serde_json::json;

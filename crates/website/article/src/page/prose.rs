@@ -1,7 +1,7 @@
 //! A lesson's prose as it stands in an article.
 
-use faultline_exports::html;
 use faultline_lesson::{Block, Inline, Step};
+use faultline_session::exports::html;
 use faultline_view::svg::escaped;
 
 pub fn blocks(blocks: &[Block]) -> String {

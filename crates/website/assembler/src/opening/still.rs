@@ -1,10 +1,10 @@
 //! A still as JSON. `static/page/types.d.ts` describes its fields, whose texts are all HTML.
 
 use faultline_compiler::screens::views;
-use faultline_exports::html;
 use faultline_lesson::lead_in::{OpeningText, WATCH};
 use faultline_lesson::{Lesson, Step};
 use faultline_session::Session;
+use faultline_session::exports::html;
 use faultline_view::arrangement::{NARROW, Shown, has_room_for_both};
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::paint::paint_untitled;

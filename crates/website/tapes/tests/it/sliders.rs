@@ -6,8 +6,8 @@ use faultline_article::{Article, Edition, Solutions};
 use faultline_compiler::compile;
 use faultline_compiler::screens::views;
 use faultline_lessons::read_folder;
-use faultline_reader::figure::{Figure, Width};
 use faultline_run::Engine as _;
+use faultline_session::reader::figure::{Figure, Width};
 use faultline_sim::Time;
 use faultline_tapes::engine;
 
@@ -36,8 +36,9 @@ fn final_pictures(
         return Err("too many events for a browser".into());
     }
     let views = views(&session);
-    Ok(Width::ALL
-        .map(|width| faultline_reader::figure::shapes(&figure.paint(&views, width, false).0)))
+    Ok(Width::ALL.map(|width| {
+        faultline_session::reader::figure::shapes(&figure.paint(&views, width, false).0)
+    }))
 }
 
 /// Each test seed selects the lesson with that number.

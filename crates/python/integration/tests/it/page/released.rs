@@ -11,7 +11,7 @@ use faultline_page::incident::Responder;
 use faultline_page::journey::Journey;
 use faultline_page::studio::{Studio, StudioDialog, StudioMessage};
 use faultline_session::Session;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::backup::Backup;
 use faultline_storage::results::{self, Results};
 use faultline_storage::review::Review;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use faultline_attempts::Headless;
 use faultline_lesson::goals::variants::{SEEDS, VariantError};
 use faultline_page::goal::GoalMessage;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 use faultline_storage::Store as _;
 use faultline_storage::results::{self, GoalResult};
 use faultline_storage::revealed::WAIT_MS;

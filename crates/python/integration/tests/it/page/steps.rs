@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::env;
 
 use faultline_page::state::Modal;
-use faultline_sharing::Address;
+use faultline_session::sharing::Address;
 
 use crate::support::{COURSE, DIALS, EXERCISE, ROUTING, STALE_READ, Tab};
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_exports::{Export, ExportError, Format};
+use faultline_session::exports::{Export, ExportError, Format};
 use faultline_sim::{Span, Time};
 use faultline_systems::registry;
 use serde_json::Value;

@@ -6,8 +6,8 @@ mod screen;
 
 use std::sync::OnceLock;
 
+use faultline_attempts::practice::Topic;
 use faultline_page::practice::choosing;
-use faultline_practice::Topic;
 use futures_util::future::join;
 use yew::prelude::*;
 

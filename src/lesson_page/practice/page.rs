@@ -3,11 +3,11 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_attempts::practice::address::{DamagedAddress, PRACTICE, Route};
+use faultline_attempts::practice::{Problem, ProblemError, Topic};
 use faultline_page::Control;
 use faultline_page::practice::choosing::{self, Pool};
 use faultline_page::practice::{self, Host, Next, Practice};
-use faultline_practice::address::{DamagedAddress, PRACTICE, Route};
-use faultline_practice::{Problem, ProblemError, Topic};
 use faultline_session::sharing::{Address, menu};
 use faultline_sim::{Purpose, Stream};
 use faultline_storage::{Full, Store};

@@ -4,7 +4,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_briefs::search::{Conclusion, DesignSearch, Impact, Limits, Tried};
+use faultline_attempts::briefs::search::{Conclusion, DesignSearch, Impact, Limits, Tried};
 use faultline_run::explore::ExploreRequest;
 use faultline_session::Session;
 use rayon::prelude::*;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_briefs::terms::VARIABLES;
-use faultline_briefs::{Brief, Outcome, Report};
+use faultline_attempts::briefs::terms::VARIABLES;
+use faultline_attempts::briefs::{Brief, Outcome, Report};
 use faultline_lesson::Course;
 use faultline_lesson::goals::translate::Translator;
 use faultline_lesson::goals::{Goal, Line};

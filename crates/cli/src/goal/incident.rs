@@ -4,7 +4,7 @@
 use std::io::{self, Write};
 
 use faultline_attempts::Headless;
-use faultline_incidents::{Incident, Shift, benchmarks};
+use faultline_attempts::incidents::{Incident, Shift, benchmarks};
 use faultline_lesson::Course;
 use faultline_session::Session;
 

@@ -4,8 +4,8 @@ use std::rc::Rc;
 use std::time::Duration;
 use std::{process, thread};
 
+use faultline_attempts::incidents::Incident;
 use faultline_attempts::{Headless, Play, PlayError};
-use faultline_incidents::Incident;
 use faultline_lesson::Course;
 use faultline_lesson::goals::{Board, Goal, Kind, Mark};
 use faultline_lesson::suite::Verdict;

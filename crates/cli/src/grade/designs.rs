@@ -1,6 +1,6 @@
 //! The designs in a hand-in, as attempts at design briefs.
 
-use faultline_briefs::Brief;
+use faultline_attempts::briefs::Brief;
 use faultline_lesson::goals::Goal;
 use faultline_run::Run;
 use faultline_storage::backup::Backup;

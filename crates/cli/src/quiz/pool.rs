@@ -1,8 +1,8 @@
 //! Generating a quiz's problems and their pictures, on every core.
 
 use faultline_assembler::Snapshot;
-use faultline_practice::address::MAX_SEED;
-use faultline_practice::{Kind, Problem, Topic, survey};
+use faultline_attempts::practice::address::MAX_SEED;
+use faultline_attempts::practice::{Kind, Problem, Topic, survey};
 use faultline_sim::{Fingerprint, Purpose, Stream};
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;

@@ -3,8 +3,11 @@
 //! [`Play`] is the one state machine that the page, lint and `grade` all drive, and [`Headless`]
 //! drives it without a page.
 
+pub mod briefs;
 mod headless;
+pub mod incidents;
 mod play;
+pub mod practice;
 mod puzzles;
 mod suggestion;
 

@@ -67,7 +67,7 @@ impl Play {
     /// How the session's run differs from any that the goal could lead to.
     pub fn new(goal: Rc<Goal>, session: &mut Session) -> Result<Self, String> {
         let game = match goal.kind() {
-            Kind::Design => faultline_briefs::game(&goal, session)?,
+            Kind::Design => crate::briefs::game(&goal, session)?,
             _ => goal.game(session)?,
         };
         Ok(Self::with_game(goal, game, session))

@@ -4,7 +4,7 @@
 
 mod template;
 
-use faultline_incidents::Incident;
+use faultline_attempts::incidents::Incident;
 use faultline_lesson::goals::checklist::Item;
 use faultline_lesson::goals::expr::Template;
 use faultline_lesson::goals::moves::Grant;
@@ -101,7 +101,7 @@ impl<'a> Rewording<'a> {
     }
 
     fn brief(&mut self, goal: &mut Goal) {
-        let Some(mut terms) = faultline_briefs::Terms::of(goal) else {
+        let Some(mut terms) = faultline_attempts::briefs::Terms::of(goal) else {
             return;
         };
         self.text(&mut terms.traffic);

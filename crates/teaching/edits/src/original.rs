@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_incidents::Incident;
+use faultline_attempts::incidents::Incident;
 use faultline_lesson::glossary::LINK_PREFIX;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::outline::GoalOutline;

@@ -121,7 +121,7 @@ pub enum Terms {
     Tune(tuning::Terms),
     Decide(deciding::Terms),
     Diagnose(Vec<diagnosing::Cause>),
-    /// A brief's terms, encoded by `faultline-briefs` so that other goals do not need that crate's
+    /// A brief's terms, encoded by `faultline_attempts::briefs` so that other goals do not need that crate's
     /// code.
     Design(Vec<u8>),
 }

@@ -6,7 +6,7 @@ pub(crate) mod briefing;
 mod evidence;
 mod outcome;
 
-use faultline_incidents::{Incident, Report, Shift};
+use faultline_attempts::incidents::{Incident, Report, Shift};
 use faultline_lesson::goals::Kind;
 use faultline_sim::Span;
 use faultline_storage::incidents;

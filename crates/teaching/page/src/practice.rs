@@ -5,9 +5,9 @@ mod words;
 
 use std::rc::Rc;
 
+use faultline_attempts::practice::{Problem, typed};
 use faultline_lesson::goals::Subject as Target;
 use faultline_lesson::{Inline, Lesson, Step};
-use faultline_practice::{Problem, typed};
 use faultline_sim::Time;
 use faultline_storage::practice::Record;
 use faultline_storage::{Full, Store};

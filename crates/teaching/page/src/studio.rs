@@ -23,7 +23,7 @@ mod zoom;
 
 use std::rc::Rc;
 
-use faultline_briefs::{Brief, design_in};
+use faultline_attempts::briefs::{Brief, design_in};
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_session::sharing::Address;

@@ -1,6 +1,6 @@
 //! The debrief: the table of scores, and the post-mortem.
 
-use faultline_incidents::{Entry, EntryKind, Score};
+use faultline_attempts::incidents::{Entry, EntryKind, Score};
 use faultline_page::incident::Benchmark;
 use faultline_sim::Time;
 

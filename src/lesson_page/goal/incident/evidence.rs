@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_incidents::{Entry, EntryKind, Level, LogLine, Reading};
+use faultline_attempts::incidents::{Entry, EntryKind, Level, LogLine, Reading};
 use faultline_lesson::goals::Kind;
 use faultline_page::Message;
 use faultline_page::incident::{Evidence, EvidenceTab};

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_attempts::incidents::{EntryKind, Health, Incident, Level, benchmarks};
 use faultline_attempts::{Headless, Input, Play};
 use faultline_compiler::{compile, goals_of, incident_of, incidents_about, lint};
-use faultline_incidents::{EntryKind, Health, Incident, Level, benchmarks};
 use faultline_lesson::Course;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::Files;

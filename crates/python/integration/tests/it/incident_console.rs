@@ -1,8 +1,8 @@
 //! The parts of an incident's console must not contradict each other.
 
 use faultline_attempts::Headless;
+use faultline_attempts::incidents::{Incident, Shift};
 use faultline_compiler::{goals_of, incident_of};
-use faultline_incidents::{Incident, Shift};
 use faultline_lesson::goals::Mark;
 use faultline_sim::Time;
 use faultline_view::chart::number;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 
-use faultline_briefs::terms::VARIABLES;
+use faultline_attempts::briefs::terms::VARIABLES;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::goals::draw::Draw;
 use faultline_lesson::goals::expr::{Expr, Template};

@@ -7,8 +7,8 @@ mod margins;
 mod rules;
 mod search;
 
+use faultline_attempts::briefs::{Brief, Outcome, Terms, design_in, script_of};
 use faultline_attempts::{Headless, Input, PlayError};
-use faultline_briefs::{Brief, Outcome, Terms, design_in, script_of};
 use faultline_compiler::{compile, goals_of};
 use faultline_lesson::Course;
 use faultline_lesson::goals::Board;

@@ -1,8 +1,8 @@
 //! `practice.toml`: drawing problems, and what lint proves about them.
 
+use faultline_attempts::practice::{Problem, ProblemId, Topic, survey};
 use faultline_compiler::{compile, lint, practice_of};
 use faultline_lesson::parser::Files;
-use faultline_practice::{Problem, ProblemId, Topic, survey};
 use faultline_systems::find;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::{mechanism, picture};

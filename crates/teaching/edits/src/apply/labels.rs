@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use faultline_incidents::Incident;
+use faultline_attempts::incidents::Incident;
 use faultline_lesson::Lesson;
 use faultline_lesson::goals::{Goal, Terms};
 use faultline_lesson::suite::Suite;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_briefs::{Brief, Report, Test, design_in};
+use faultline_attempts::briefs::{Brief, Report, Test, design_in};
 use faultline_lesson::goals::{Goal, Line};
 use faultline_run::Run;
 use faultline_sim::Time;

@@ -1,6 +1,6 @@
 //! Replays the run that decided a test. The verdict is shown only after that replay.
 
-use faultline_briefs::Report;
+use faultline_attempts::briefs::Report;
 use faultline_run::Run;
 use faultline_sim::Time;
 

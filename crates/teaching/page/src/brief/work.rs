@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use faultline_briefs::{Brief, Score};
+use faultline_attempts::briefs::{Brief, Score};
 use faultline_session::sharing::Address;
 use faultline_storage::briefs::{BriefWork, Win};
 use faultline_storage::results::GoalResult;

@@ -3,7 +3,7 @@
 
 use std::task::Poll;
 
-use faultline_incidents::{Incident, Shift, benchmarks};
+use faultline_attempts::incidents::{Incident, Shift, benchmarks};
 use faultline_lesson::Course;
 use faultline_lesson::goals::Goal;
 use faultline_run::{Recorded, RecordingRequest, Run};

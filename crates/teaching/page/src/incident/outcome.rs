@@ -1,6 +1,6 @@
 //! A summary of the latest action's outcome, so that a failure is noticed whichever tab is open.
 
-use faultline_incidents::{EntryKind, Level};
+use faultline_attempts::incidents::{EntryKind, Level};
 use faultline_lesson::goals::Kind;
 use faultline_session::Session;
 use faultline_sim::Time;

@@ -3,7 +3,7 @@
 //! A design's title, note and comments are removed. A replay depends on the names of parts and on
 //! the commands, so those stay, and the student is shown them first.
 
-use faultline_briefs::design_in;
+use faultline_attempts::briefs::design_in;
 use faultline_run::Run;
 use faultline_studio::design::{Connection, Design, Item, Part};
 

@@ -1,7 +1,7 @@
 //! Choosing the next problem: first its kind, and then a seed that gives a fresh one.
 
-use faultline_practice::address::MAX_SEED;
-use faultline_practice::{Kind, Problem, ProblemError, Topic};
+use faultline_attempts::practice::address::MAX_SEED;
+use faultline_attempts::practice::{Kind, Problem, ProblemError, Topic};
 use faultline_sim::Stream;
 use faultline_storage::Store;
 use faultline_storage::practice::Record;

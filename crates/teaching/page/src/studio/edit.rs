@@ -2,7 +2,7 @@
 
 use std::error::Error;
 
-use faultline_briefs::Brief;
+use faultline_attempts::briefs::Brief;
 use faultline_run::{Panes, Run, RunError};
 use faultline_session::Session;
 use faultline_studio::design::{Design, Item, Kind, Part};

@@ -1,6 +1,6 @@
 //! *Test my design*. The browser runs the fault search, and reports here how far it has come.
 
-pub use faultline_briefs::search::{Conclusion, DesignSearch, Findings, Impact, Limits};
+pub use faultline_attempts::briefs::search::{Conclusion, DesignSearch, Findings, Impact, Limits};
 use faultline_run::Run;
 use faultline_run::explore::Counterexample;
 use faultline_sim::Span;

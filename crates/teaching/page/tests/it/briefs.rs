@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_briefs::Outcome;
+use faultline_attempts::briefs::Outcome;
 use faultline_lesson::goals::Mark;
 use faultline_page::brief::{ActiveBrief, BriefMessage, Pointer};
 use faultline_page::goal::{Author, GoalMessage, Records as _};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_briefs::design_in;
+use faultline_attempts::briefs::design_in;
 use faultline_page::LessonState;
 use faultline_page::goal::GoalMessage;
 use faultline_page::lab::{ENDING, Refusal, SentRun, Snapshot, Task, own_text};

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
+use faultline_attempts::practice::{Kind, Problem, Topic};
 use faultline_compiler::practice_of;
 use faultline_page::Message;
 use faultline_page::intent::Intent;
@@ -12,7 +13,6 @@ use faultline_page::opening::Opening;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::practice::choosing::{self, Pool};
 use faultline_page::practice::{Host, Next, Practice, answer_with, lesson_of};
-use faultline_practice::{Kind, Problem, Topic};
 use faultline_sim::{Purpose, Stream, Time};
 use faultline_storage::practice::Record;
 use faultline_storage::{Full, Store};

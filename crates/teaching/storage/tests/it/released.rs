@@ -1,6 +1,6 @@
 //! Reading the data that earlier releases stored in the browser. See the READMEs in `tests/compat`.
 
-use faultline_incidents::EntryKind;
+use faultline_attempts::incidents::EntryKind;
 use faultline_run::SavedRun;
 use faultline_storage::backup::Backup;
 use faultline_storage::briefs::BriefWork;

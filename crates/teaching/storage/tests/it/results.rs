@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_attempts::Puzzles;
-use faultline_incidents::Report;
+use faultline_attempts::incidents::Report;
 use faultline_lesson::outline::{LessonOutline, Outline};
 use faultline_lesson::question::Question;
 use faultline_session::sharing::Address;

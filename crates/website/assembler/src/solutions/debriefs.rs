@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_briefs::Brief;
+use faultline_attempts::briefs::Brief;
 use faultline_compiler::{Selection, goals_of, sweeps_of, withhold};
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Block, Course, Inline, Lesson, Step};

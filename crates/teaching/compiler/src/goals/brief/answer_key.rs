@@ -6,8 +6,8 @@
 
 use std::ops::Range;
 
-use faultline_briefs::Brief;
-use faultline_briefs::terms::Cue;
+use faultline_attempts::briefs::Brief;
+use faultline_attempts::briefs::terms::Cue;
 use faultline_input::nearest::did_you_mean;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::goals::expr::Expr;

@@ -1,6 +1,6 @@
 //! Describes in words how a design differs from a brief's starter.
 
-use faultline_briefs::Brief;
+use faultline_attempts::briefs::Brief;
 use faultline_lesson::goals::Goal;
 use faultline_studio::design::{Design, Item};
 use faultline_systems::{ParamKind, ParamSpec, Value};

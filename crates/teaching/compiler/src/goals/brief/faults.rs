@@ -1,6 +1,6 @@
 //! Reading a brief's events, and the faults that its test searches.
 
-use faultline_briefs::terms::{Event, Extent, Harm, Threat};
+use faultline_attempts::briefs::terms::{Event, Extent, Harm, Threat};
 use faultline_lesson::parser::manifest::Text;
 use faultline_sim::{Span, Time};
 use faultline_systems::text::listed;

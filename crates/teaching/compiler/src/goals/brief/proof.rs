@@ -1,7 +1,7 @@
 //! Checks a brief by testing designs: those that use its idea must win, and those that do not must
 //! lose.
 
-use faultline_briefs::{Brief, Outcome, Report, Score};
+use faultline_attempts::briefs::{Brief, Outcome, Report, Score};
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::{Diagnostics, Files, Source};
 

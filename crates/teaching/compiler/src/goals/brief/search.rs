@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_briefs::{Brief, least_cost};
+use faultline_attempts::briefs::{Brief, least_cost};
 use faultline_run::Run;
 use faultline_sim::{Purpose, Span, Stream};
 use faultline_studio::design::{Design, Item};

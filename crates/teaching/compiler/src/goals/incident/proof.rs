@@ -2,7 +2,7 @@
 //! the remedy must bring a recovery.
 
 use faultline_attempts::Headless;
-use faultline_incidents::{Health, Incident, Shift};
+use faultline_attempts::incidents::{Health, Incident, Shift};
 use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::{Diagnostics, Files};
 use faultline_lesson::words::{has_phrase, stems};

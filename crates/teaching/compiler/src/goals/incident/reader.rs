@@ -2,8 +2,8 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use faultline_incidents::dashboard::{Panel, Series};
-use faultline_incidents::{Clock, Event, Incident, MAX_SAMPLES, PostMortem, Runbook};
+use faultline_attempts::incidents::dashboard::{Panel, Series};
+use faultline_attempts::incidents::{Clock, Event, Incident, MAX_SAMPLES, PostMortem, Runbook};
 use faultline_lesson::goals::expr::{Expr, Template};
 use faultline_lesson::goals::translate::Translator;
 use faultline_lesson::goals::{Goal, Kind, Terms};

@@ -2,7 +2,7 @@
 
 use std::iter::successors;
 
-use faultline_incidents::{Incident, MAX_SAMPLES};
+use faultline_attempts::incidents::{Incident, MAX_SAMPLES};
 use faultline_lesson::goals::expr::{Expr, Function, Value};
 use faultline_lesson::goals::scope::{Memory, Scope};
 use faultline_lesson::parser::manifest::Text;

@@ -1,6 +1,6 @@
 //! Briefs with dependencies, a provider, zones and autoscaling.
 
-use faultline_briefs::{Brief, Outcome, Report, least_cost};
+use faultline_attempts::briefs::{Brief, Outcome, Report, least_cost};
 use faultline_compiler::{answer_keys_of, compile, goals_of, lint};
 use faultline_lesson::parser::Files;
 use faultline_studio::design::{Design, Item, Kind};

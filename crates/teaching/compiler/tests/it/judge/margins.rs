@@ -1,6 +1,6 @@
 //! Designs that only just meet or miss a promise (a requirement of a brief).
 
-use faultline_briefs::{Brief, Report};
+use faultline_attempts::briefs::{Brief, Report};
 use faultline_compiler::{compile, goals_of};
 
 use super::{SAFE, design, files};

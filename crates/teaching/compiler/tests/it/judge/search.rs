@@ -1,6 +1,6 @@
 //! The test of a design without a brief.
 
-use faultline_briefs::search::{DesignSearch, Doubt, Findings, Limits};
+use faultline_attempts::briefs::search::{DesignSearch, Doubt, Findings, Limits};
 use faultline_run::explore::ExploreRequest;
 use faultline_run::{RecordingPane, RecordingRequest};
 use faultline_sim::Time;

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_sweeps::Curves;
+use faultline_experiments::sweeps::Curves;
 use faultline_view::chart::Chart;
 use faultline_view::theme::Theme;
 use gloo_timers::callback::Timeout;

@@ -1,7 +1,7 @@
 //! The Web Workers that perform a sweep's runs, one run each at a time.
 
+use faultline_experiments::sweeps::Curves;
 use faultline_run::{EngineReply, EngineRequest};
-use faultline_sweeps::Curves;
 use yew::Callback;
 
 use crate::app::dom;

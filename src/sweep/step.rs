@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_experiments::sweeps::{Curves, StepSweep};
 use faultline_session::Session;
 use faultline_session::sharing::Address;
-use faultline_sweeps::{Curves, StepSweep};
 use faultline_systems::SystemInfo;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use faultline_experiments::sweeps::{Curves, Field, Form, Plan};
 use faultline_page::LessonState;
 use faultline_session::Session;
 use faultline_session::sharing::Address;
-use faultline_sweeps::{Curves, Field, Form, Plan};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

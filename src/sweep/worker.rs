@@ -9,8 +9,8 @@ mod search;
 
 use std::pin::Pin;
 
+use faultline_experiments::sweeps::{SeedResult, perform};
 use faultline_run::{EngineReply, EngineRequest, ProgramError, RecordingRequest};
-use faultline_sweeps::{SeedResult, perform};
 use js_sys::{Promise, Uint8Array};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -5,9 +5,9 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use clap::ValueEnum;
+use faultline_experiments::sweeps::statistics::median;
 use faultline_script::memory;
 use faultline_sim::workloads::{self, Check, Options, Report};
-use faultline_sweeps::statistics::median;
 use serde::Serialize;
 
 use crate::failure::Failure;

@@ -4,11 +4,11 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use faultline_compiler::{edits_of, goals_of, solution_in_words, sweeps_of};
+use faultline_experiments::sweeps::Curves;
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::Files;
 use faultline_session::exports::html;
 use faultline_session::reader::handout;
-use faultline_sweeps::Curves;
 use faultline_view::display::Size;
 
 use crate::course::LessonsFolder;

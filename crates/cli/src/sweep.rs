@@ -7,9 +7,9 @@ use std::process::ExitCode;
 
 use clap::ValueEnum;
 use faultline_compiler::sweeps_of;
+use faultline_experiments::sweeps::{Curves, Plan};
 use faultline_run::Run;
 use faultline_sim::Time;
-use faultline_sweeps::{Curves, Plan};
 use faultline_systems::SystemInfo;
 
 use crate::course::{LessonsFolder, lesson_named};

@@ -6,6 +6,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_experiments::sweeps::statistics::{Histogram, Summary};
+use faultline_experiments::sweeps::{EarlyEnds, SeedResult, Sweep, metrics};
 use faultline_page::metrics::chart_data::short;
 use faultline_page::metrics::names;
 use faultline_page::panes;
@@ -13,8 +15,6 @@ use faultline_run::{RecordingRequest, Run};
 use faultline_session::Session;
 use faultline_session::sharing::Address;
 use faultline_sim::Time;
-use faultline_sweeps::statistics::{Histogram, Summary};
-use faultline_sweeps::{EarlyEnds, SeedResult, Sweep, metrics};
 use faultline_systems::MetricSpec;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Bar, Chart};

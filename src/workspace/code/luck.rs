@@ -1,7 +1,7 @@
 //! A program's results with other seeds, which show whether it was lucky.
 
+use faultline_experiments::sweeps::{EarlyEnds, metrics};
 use faultline_page::program::luck::verdicts;
-use faultline_sweeps::{EarlyEnds, metrics};
 use faultline_systems::SystemInfo;
 
 use super::designs::{is_judged, rounded};

@@ -1,8 +1,8 @@
 //! The reader's program ranked beside what is built in: in the run that is shown, and over many
 //! seeds.
 
+use faultline_experiments::sweeps::ranking::{Ranked, Ranking, SeedRanking};
 use faultline_session::samples::Number;
-use faultline_sweeps::ranking::{Ranked, Ranking, SeedRanking};
 use faultline_systems::SystemInfo;
 use faultline_systems::text::grouped;
 use gloo_timers::callback::Timeout;

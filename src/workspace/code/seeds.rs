@@ -4,8 +4,8 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
+use faultline_experiments::sweeps::SeedResult;
 use faultline_run::{EngineReply, EngineRequest, RecordingRequest};
-use faultline_sweeps::SeedResult;
 use gloo_timers::callback::Timeout;
 use yew::Callback;
 

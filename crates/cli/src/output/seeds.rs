@@ -2,9 +2,9 @@
 
 use std::io::{self, Write};
 
+use faultline_experiments::sweeps::{EarlyEnds, Metric};
 use faultline_session::exports::millis;
 use faultline_sim::Time;
-use faultline_sweeps::{EarlyEnds, Metric};
 use faultline_systems::Values;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};

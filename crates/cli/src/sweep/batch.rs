@@ -1,10 +1,10 @@
 //! Spreading a sweep's runs over the cores: on threads or, since a process runs one Python program
 //! at a time, in batches that each have a process.
 
+use faultline_experiments::sweeps::{Curves, Numbers};
 use faultline_lesson::Course;
 use faultline_run::Run;
 use faultline_session::samples::Number;
-use faultline_sweeps::{Curves, Numbers};
 use faultline_systems::{EarlyEnd, SystemInfo};
 use serde::{Deserialize, Serialize};
 

@@ -2,13 +2,13 @@
 
 mod drawn;
 
+use faultline_experiments::sweeps::Curves;
 use faultline_lesson::parser::Diagnostics;
 use faultline_lesson::parser::manifest::FigureEntry;
 use faultline_lesson::{Block, Found, Readings, Step, plain};
 use faultline_run::{Action, Run};
 use faultline_session::Session;
 use faultline_sim::Span;
-use faultline_sweeps::Curves;
 use faultline_view::sentences;
 
 use crate::draft::Draft;

@@ -7,6 +7,8 @@ pub(crate) use proof::prove;
 use std::fmt::Display;
 use std::ops::Range;
 
+use faultline_experiments::sweeps::plan::{AxisStyle, Style, Variant, check_metric, param_named};
+use faultline_experiments::sweeps::{Plan, StepSweep, values};
 use faultline_input::nearest::did_you_mean;
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::folder::SWEEPS;
@@ -16,8 +18,6 @@ use faultline_lesson::parser::{Diagnostics, Files, Source};
 use faultline_run::error::listed;
 use faultline_run::{Run, TimedCommand};
 use faultline_sim::Time;
-use faultline_sweeps::plan::{AxisStyle, Style, Variant, check_metric, param_named};
-use faultline_sweeps::{Plan, StepSweep, values};
 use faultline_systems::{SystemInfo, find};
 use toml::Spanned;
 

@@ -22,6 +22,7 @@ mod question;
 mod sentence;
 mod step;
 mod summary;
+pub mod sweeps;
 pub mod template;
 #[cfg(test)]
 mod testing;

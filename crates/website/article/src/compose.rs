@@ -4,11 +4,11 @@
 use faultline_compiler::{
     briefs_about, goals_of, incident_of, incidents_about, is_withheld, sweeps_of,
 };
+use faultline_experiments::sweeps::StepSweep;
 use faultline_lesson::goals::{Goal, Kind};
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Block, Inline, Lesson, Link, Step, plain};
 use faultline_run::Run;
-use faultline_sweeps::StepSweep;
 use faultline_systems::text::capitalised;
 use faultline_view::arrangement::Shown;
 

@@ -1,10 +1,10 @@
 //! The parts that make up an article.
 
+use faultline_experiments::sweeps::Plan;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::{Block, Inline};
 use faultline_run::Run;
 use faultline_session::reader::figure::Figure;
-use faultline_sweeps::Plan;
 use faultline_view::display::Size;
 use serde::{Deserialize, Serialize};
 

@@ -1,12 +1,12 @@
 //! Runs with a program over many seeds: the engine's outcome for each seed equals that of recording
 //! and playing its run.
 
+use faultline_experiments::sweeps::ranking::SeedRanking;
 use faultline_lesson::Course;
 use faultline_run::{Engine as _, RecordingRequest, Run, TimedCommand};
 use faultline_script::{Limits, Python};
 use faultline_session::Session;
 use faultline_sim::Time;
-use faultline_sweeps::ranking::SeedRanking;
 use faultline_systems::registry;
 
 const UNTIL: Time = Time::from_secs(10);

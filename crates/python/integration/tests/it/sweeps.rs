@@ -1,8 +1,8 @@
 //! Sweeps of protocols in Python.
 
+use faultline_experiments::sweeps::{Curves, Form, Plan};
 use faultline_run::Run;
 use faultline_session::playground;
-use faultline_sweeps::{Curves, Form, Plan};
 
 use crate::support::Tab;
 

@@ -106,7 +106,7 @@ const CRATES: [&str; 28] = [
     "teaching/session",
     "teaching/session/src/sharing",
     "teaching/lesson/src/test_runner",
-    "teaching/sweeps",
+    "teaching/experiments/src/sweeps",
     "tester/wasi",
 ];
 

@@ -1,12 +1,12 @@
 //! Running a lesson's sweeps, to check what its text says about them.
 
+use faultline_experiments::sweeps::Curves;
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::sweeps_file::{Entry, Figure, Statistic};
 use faultline_lesson::parser::{Diagnostics, Files};
 use faultline_run::Engine;
 use faultline_run::error::listed;
 use faultline_sim::Span;
-use faultline_sweeps::Curves;
 use faultline_systems::SystemInfo;
 
 use super::{Problem, error_at, read, source, stop_of};

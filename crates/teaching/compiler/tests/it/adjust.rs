@@ -5,12 +5,12 @@ mod sweep;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use faultline_experiments::sweeps::{Curves, Plan};
 use faultline_lesson::Course;
 use faultline_run::{Panes, Run, RunError};
 use faultline_session::reader::figure::Figure;
 use faultline_session::{Session, playground};
 use faultline_sim::{Span, Time};
-use faultline_sweeps::{Curves, Plan};
 use faultline_systems::{find, live};
 
 use crate::tiny::pairs;

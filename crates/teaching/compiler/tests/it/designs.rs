@@ -1,11 +1,11 @@
 //! A user's own studio design in sessions, links, stories and sweeps.
 
+use faultline_experiments::sweeps::{Curves, Field, Form, Plan};
 use faultline_lesson::{Course, Lesson};
 use faultline_run::{Panes, Run, SavedRun, TimedCommand};
 use faultline_session::Session;
 use faultline_session::sharing::{Story, StoryStep};
 use faultline_sim::Time;
-use faultline_sweeps::{Curves, Field, Form, Plan};
 use faultline_systems::studio::{INFO, design_of};
 
 use crate::tiny::pairs;

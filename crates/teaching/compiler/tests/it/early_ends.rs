@@ -1,12 +1,12 @@
 //! A run that ended early is marked wherever its numbers appear, and averaged with no other.
 
+use faultline_experiments::sweeps::{Curves, EarlyEnds, Plan, metrics, perform};
 use faultline_lesson::Course;
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
 use faultline_session::exports::{Export, Format};
 use faultline_session::samples::Samples;
 use faultline_sim::{Span, Time};
-use faultline_sweeps::{Curves, EarlyEnds, Plan, metrics, perform};
 use faultline_systems::find;
 use serde_json::{Value, json};
 

@@ -1,11 +1,11 @@
 //! Metrics that are sampled incrementally, over time or seeds, match those of the runs themselves.
 
+use faultline_experiments::sweeps::{SeedResult, Sweep, metrics};
 use faultline_lesson::Course;
 use faultline_run::{Pane, Run};
 use faultline_session::Session;
 use faultline_session::samples::{Number, Samples, Table};
 use faultline_sim::{Span, Time};
-use faultline_sweeps::{SeedResult, Sweep, metrics};
 use faultline_systems::Metrics;
 
 const EVERY: Span = Span::from_millis(250);

@@ -2,6 +2,7 @@
 
 use faultline_compiler::screens::SCREENS;
 use faultline_compiler::{lint, sweeps_of};
+use faultline_experiments::sweeps::{Curves, Field, Form, Numbers, Plan};
 use faultline_lesson::Course;
 use faultline_lesson::parser::Files;
 use faultline_run::link::{decode, encode, from_bytes};
@@ -9,7 +10,6 @@ use faultline_run::{Run, format};
 use faultline_session::samples::Number;
 use faultline_session::sharing::Address;
 use faultline_session::{Session, playground};
-use faultline_sweeps::{Curves, Field, Form, Numbers, Plan};
 use faultline_systems::{SystemInfo, find, first_sweep};
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::legibility;

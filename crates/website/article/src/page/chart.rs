@@ -1,8 +1,8 @@
 //! A sweep's chart. It is drawn in advance for every stop of its slider, so that
 //! `static/article/chart.js` needs no simulator.
 
+use faultline_experiments::sweeps::Curves;
 use faultline_session::reader::figure::{Width, shapes};
-use faultline_sweeps::Curves;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::svg::escaped;
 use serde::Serialize;

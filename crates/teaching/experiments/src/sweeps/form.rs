@@ -8,12 +8,12 @@ use faultline_systems::{
     MetricSpec, MetricValue, ParamSpec, SystemInfo, Value, designs, first_sweep,
 };
 
-use crate::error::SweepError;
-use crate::load_axis::{self, LOAD, LoadAxis};
-use crate::plan::Plan;
-use crate::suggest::{AXIS_VALUE_COUNT, LINE_VALUE_COUNT, including, values_around};
-use crate::values::{self, magnitude};
-use crate::words::{metric_label, with_unit};
+use crate::sweeps::error::SweepError;
+use crate::sweeps::load_axis::{self, LOAD, LoadAxis};
+use crate::sweeps::plan::Plan;
+use crate::sweeps::suggest::{AXIS_VALUE_COUNT, LINE_VALUE_COUNT, including, values_around};
+use crate::sweeps::values::{self, magnitude};
+use crate::sweeps::words::{metric_label, with_unit};
 
 /// The value of `Field::By` that keeps the lines which the sweep's author defined, instead of
 /// drawing one for each value of a parameter.

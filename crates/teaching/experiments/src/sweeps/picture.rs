@@ -10,8 +10,8 @@ use faultline_view::display::{Dash, Size};
 use faultline_view::svg::escaped;
 use faultline_view::theme::Theme;
 
-use crate::words::axis_unit;
-use crate::{Curves, Stop};
+use crate::sweeps::words::axis_unit;
+use crate::sweeps::{Curves, Stop};
 
 /// Each value gets a tick if there are at most this many, and a dot if there are at most
 /// `MAX_MARKERS`.

@@ -9,8 +9,8 @@ use faultline_systems::text::{excerpt, grouped};
 use faultline_systems::{MetricValue, ParamSpec, SystemInfo, Value, Values};
 use serde::{Deserialize, Serialize};
 
-use crate::error::SweepError;
-use crate::values::{self, magnitude};
+use crate::sweeps::error::SweepError;
+use crate::sweeps::values::{self, magnitude};
 
 const MAX_LINES: usize = 16;
 /// The most runs: values times lines times seeds.

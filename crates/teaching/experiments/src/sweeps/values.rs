@@ -5,7 +5,7 @@ use faultline_sim::Span;
 use faultline_systems::text::{excerpt, grouped};
 use faultline_systems::{ParamKind, ParamSpec, Value, number};
 
-use crate::error::SweepError;
+use crate::sweeps::error::SweepError;
 
 /// The most values of a parameter.
 pub(crate) const MAX_VALUES: usize = 1_000;

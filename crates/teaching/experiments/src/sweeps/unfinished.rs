@@ -3,8 +3,8 @@
 use faultline_view::Tone;
 use faultline_view::chart::{Chart, Stretch};
 
-use crate::Curves;
-use crate::early_ends::{Unfinished, format_time_range};
+use crate::sweeps::Curves;
+use crate::sweeps::early_ends::{Unfinished, format_time_range};
 
 /// Describes how the runs ended: "ended early at 3.7 s", or "failed" for errors, which have no
 /// time.

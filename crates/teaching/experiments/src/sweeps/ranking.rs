@@ -12,7 +12,7 @@ use faultline_session::samples::{Number, seek_all};
 use faultline_sim::Time;
 use faultline_systems::{Lab, ParamKind, SystemInfo, Values};
 
-use crate::metrics;
+use crate::sweeps::metrics;
 
 /// A choice with its score.
 #[derive(Clone, Debug, PartialEq)]

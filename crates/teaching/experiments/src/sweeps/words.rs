@@ -5,9 +5,9 @@ use faultline_systems::text::{excerpt, listed};
 use faultline_systems::{MetricSpec, ParamKind, ParamSpec, Value};
 use faultline_view::chart::number;
 
-use crate::plan::Variant;
-use crate::values::magnitude;
-use crate::{Curves, Plan};
+use crate::sweeps::plan::Variant;
+use crate::sweeps::values::magnitude;
+use crate::sweeps::{Curves, Plan};
 
 /// If a choice's label is longer than this, the chart shows its name instead.
 const MAX_CHOICE_LABEL: usize = 24;

@@ -5,9 +5,9 @@
 
 use faultline_systems::{LoadSweep, ParamKind, ParamSpec, SystemInfo, Value, load_sweep};
 
-use crate::error::SweepError;
-use crate::plan::{Plan, param_named};
-use crate::values::{self, magnitude};
+use crate::sweeps::error::SweepError;
+use crate::sweeps::plan::{Plan, param_named};
+use crate::sweeps::values::{self, magnitude};
 
 /// The load's name in the list of parameters. No real parameter can have this name.
 pub(crate) const LOAD: &str = "requests/s";

@@ -9,7 +9,7 @@ use faultline_sim::Time;
 use faultline_systems::text::grouped;
 use faultline_systems::{SystemInfo, find};
 
-use crate::{Curves, Numbers, Plan, SweepError};
+use crate::sweeps::{Curves, Numbers, Plan, SweepError};
 
 /// The most events of one run.
 const MAX_EVENTS: u64 = 200_000_000;

@@ -12,12 +12,12 @@ use faultline_session::fitted_to_cluster;
 use faultline_systems::theory::Prediction;
 use faultline_systems::{ParamSpec, SystemInfo};
 
-use crate::Numbers;
-use crate::early_ends::Unfinished;
-use crate::error::SweepError;
-use crate::plan::Plan;
-use crate::statistics::{Summary, summarise};
-use crate::words::{self, Stop};
+use crate::sweeps::Numbers;
+use crate::sweeps::early_ends::Unfinished;
+use crate::sweeps::error::SweepError;
+use crate::sweeps::plan::Plan;
+use crate::sweeps::statistics::{Summary, summarise};
+use crate::sweeps::words::{self, Stop};
 
 /// A sweep in progress. Its runs are numbered seed by seed, so that whole curves appear early and
 /// then settle; they may be performed anywhere and in any order.

@@ -4,9 +4,6 @@
 //! them. The command line, the page's workers and lint perform the runs in their own ways, but all
 //! summarise them with the same code, and so arrive at the same figures. See `docs/cli.md`.
 
-// This crate's tests only run natively, so a wasm32 test build compiles it as empty.
-#![cfg(not(all(target_arch = "wasm32", test)))]
-
 mod curves;
 mod early_ends;
 mod error;
@@ -43,7 +40,7 @@ use faultline_sim::Time;
 use faultline_systems::Lab;
 use litemap::LiteMap;
 
-use crate::statistics::{Summary, summarise};
+use crate::sweeps::statistics::{Summary, summarise};
 
 pub use faultline_run::outcome::{Numbers, SeedResult};
 

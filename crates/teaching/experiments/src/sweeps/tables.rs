@@ -8,9 +8,9 @@ use faultline_view::chart::number;
 use faultline_view::svg::escaped;
 use serde::Serialize;
 
-use crate::Curves;
-use crate::early_ends::Unfinished;
-use crate::words::with_unit;
+use crate::sweeps::Curves;
+use crate::sweeps::early_ends::Unfinished;
+use crate::sweeps::words::with_unit;
 
 /// The placeholder for a missing value in a table.
 const MISSING_VALUE: &str = "-";

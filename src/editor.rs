@@ -1,5 +1,5 @@
 //! *Edit a copy*: the editor of lessons and stories, which loads on demand. Its logic is in
-//! `faultline-edits`.
+//! `faultline_saved_work::edits`.
 
 mod copies;
 mod draft;
@@ -19,8 +19,8 @@ mod top;
 
 use std::rc::Rc;
 
-use faultline_edits::Capture;
 use faultline_lesson::Lesson;
+use faultline_saved_work::edits::Capture;
 use faultline_session::sharing::{Address, Story};
 use futures_util::future::join;
 use web_sys::File;
@@ -92,7 +92,7 @@ pub fn address_for(state: &faultline_page::LessonState) -> String {
 
 /// The slugs of the lessons that this browser has copies of.
 pub fn edited_lessons() -> Vec<String> {
-    faultline_storage::copies::lessons(&Local)
+    faultline_saved_work::copies::lessons(&Local)
 }
 
 /// Opens the editor with what is on the stage as a new step.

@@ -7,8 +7,8 @@ use faultline_lesson::Lesson;
 use faultline_page::LessonState;
 pub(crate) use faultline_page::journey::Journey;
 use faultline_page::state::Placement;
-use faultline_storage::progress::Progress;
-use faultline_storage::{Store as _, bookmarks};
+use faultline_saved_work::progress::Progress;
+use faultline_saved_work::{Store as _, bookmarks};
 
 use super::storage::{self, Local};
 use crate::content::course;

@@ -30,8 +30,8 @@ pub(crate) mod warm_up;
 use std::rc::Rc;
 
 use faultline_page::site::theme::Choice;
+pub use faultline_saved_work::progress;
 use faultline_session::sharing::{Address, AddressError};
-pub use faultline_storage::progress;
 use faultline_view::theme::Theme;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;

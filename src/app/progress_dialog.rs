@@ -2,7 +2,7 @@
 
 use faultline_page::site::reminder;
 use faultline_run::format::text::decode;
-use faultline_storage::backup::{Backup, MAX_BYTES};
+use faultline_saved_work::backup::{Backup, MAX_BYTES};
 use faultline_view::plural::pluralise;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;

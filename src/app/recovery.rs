@@ -2,7 +2,7 @@
 //! key instead of deleting it.
 
 use faultline_page::site::theme::Choice;
-use faultline_storage::{Store, recovery};
+use faultline_saved_work::{Store, recovery};
 
 use super::storage::{self, Local};
 use super::{LetterKeys, theme};

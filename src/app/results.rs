@@ -5,9 +5,9 @@ use std::cell::RefCell;
 use faultline_lesson::goals::moves_text;
 use faultline_lesson::outline::LessonOutline;
 use faultline_lesson::question::Question;
-use faultline_storage::missed;
-pub use faultline_storage::results::GoalResult;
-use faultline_storage::results::{self, Results};
+use faultline_saved_work::missed;
+pub use faultline_saved_work::results::GoalResult;
+use faultline_saved_work::results::{self, Results};
 
 use super::storage::{self, Local};
 use crate::content::course;

@@ -4,9 +4,9 @@
 use std::cell::{Cell, RefCell};
 
 use faultline_page::site::reminder;
-use faultline_storage::measured::Measured;
-use faultline_storage::site::SiteStore;
-use faultline_storage::{Full, Store, history, recovery};
+use faultline_saved_work::measured::Measured;
+use faultline_saved_work::site::SiteStore;
+use faultline_saved_work::{Full, Store, history, recovery};
 use yew::Callback;
 
 use super::{backup_offer, dom};

@@ -4,8 +4,8 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 
 use faultline_lesson::Track;
+use faultline_saved_work::review::Review;
 use faultline_session::reader::search::{Corpus, Index};
-use faultline_storage::review::Review;
 use faultline_systems::text::pluralise;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

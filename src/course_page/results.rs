@@ -1,8 +1,8 @@
 //! Search results, with the reason for each match.
 
 use faultline_lesson::glossary::Term;
+use faultline_saved_work::review::Review;
 use faultline_session::reader::search::{Field, Hit};
-use faultline_storage::review::Review;
 use yew::Html;
 
 use super::tile::tile;

@@ -1,8 +1,8 @@
 //! A lesson's tile in the catalogue: its picture, title, duration, prerequisites and progress.
 
 use faultline_lesson::path::Path;
+use faultline_saved_work::review::Review;
 use faultline_session::sharing::Address;
-use faultline_storage::review::Review;
 
 use super::thumbnail::thumbnail;
 use crate::app::el::{El, el};

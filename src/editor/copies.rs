@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_edits::Edits;
 use faultline_page::versions::{are_versions, history, is_default};
+use faultline_saved_work::copies::Saved;
+use faultline_saved_work::edits::Edits;
 use faultline_session::sharing::Story;
-use faultline_storage::copies::Saved;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

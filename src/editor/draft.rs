@@ -2,10 +2,10 @@
 
 use std::cell::RefCell;
 
-use faultline_edits::{Editor, Edits, Place};
 use faultline_page::versions::OtherVersion;
+use faultline_saved_work::copies::{Origin, Saved};
+use faultline_saved_work::edits::{Editor, Edits, Place};
 use faultline_session::sharing::{Address, Story};
-use faultline_storage::copies::{Origin, Saved};
 use wasm_bindgen::JsValue;
 
 use super::source::Source;

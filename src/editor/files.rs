@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_edits::{Edits, MAX_FILE_BYTES};
 use faultline_run::format::text::decode;
+use faultline_saved_work::edits::{Edits, MAX_FILE_BYTES};
 use faultline_session::sharing::Address;
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -1,7 +1,7 @@
 //! The form of the open step, question, challenge, introduction or recap.
 
-use faultline_edits::{Editor, Field, Place, Problem, Severity};
 use faultline_page::preview::Unmarked;
+use faultline_saved_work::edits::{Editor, Field, Place, Problem, Severity};
 use web_sys::HtmlTextAreaElement;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -6,9 +6,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_edits::Edits;
 use faultline_page::copy::LessonCopy;
 use faultline_page::preview::{PreviewRequest, Unmarked};
+use faultline_saved_work::edits::Edits;
 use faultline_session::sharing::Address;
 use gloo_events::EventListener;
 use serde::{Deserialize, Serialize};

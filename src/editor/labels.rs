@@ -1,6 +1,6 @@
 //! The fields for the texts of a goal, a test suite or an incident, in the editor's form.
 
-use faultline_edits::{Field, LabelField, Section};
+use faultline_saved_work::edits::{Field, LabelField, Section};
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use faultline_edits::{CopyLinkError, Edits};
 use faultline_lesson::test_runner::Specification;
 use faultline_page::copy::LessonCopy;
+use faultline_saved_work::copies::Saved;
+use faultline_saved_work::edits::{CopyLinkError, Edits};
 use faultline_session::sharing::Address;
-use faultline_storage::copies::Saved;
 
 use super::frame;
 use super::source::Source;

@@ -1,6 +1,6 @@
 //! The list of a lesson's steps, challenges and questions.
 
-use faultline_edits::{Field, MAX_ADDED, Place, Row};
+use faultline_saved_work::edits::{Field, MAX_ADDED, Place, Row};
 use yew::html::Scope;
 
 use super::form::id_of;

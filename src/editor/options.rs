@@ -1,7 +1,7 @@
 //! The answers to a question, in the editor's form.
 
-use faultline_edits::{Editor, Field, Place};
 use faultline_lesson::MAX_OPTIONS;
+use faultline_saved_work::edits::{Editor, Field, Place};
 use yew::html::Scope;
 use yew::prelude::*;
 

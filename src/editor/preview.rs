@@ -1,7 +1,7 @@
 //! The preview: the real lesson page in a frame, or a card for the texts that have no stage.
 
-use faultline_edits::{Capture, Editor, Field, Place};
 use faultline_page::preview::{Aspect, PreviewRequest, Unmarked};
+use faultline_saved_work::edits::{Capture, Editor, Field, Place};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Reflect;

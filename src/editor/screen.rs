@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_edits::{Editor, Edits, Field, Place};
+use faultline_saved_work::edits::{Editor, Edits, Field, Place};
 use faultline_session::sharing::Address;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast as _;

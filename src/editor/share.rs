@@ -1,6 +1,6 @@
 //! The dialog with the copy's link, and the other ways to hand it on.
 
-use faultline_edits::{Edited, FOLDER};
+use faultline_saved_work::edits::{Edited, FOLDER};
 use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! Loading the lesson or the playground that edits apply to.
 
-use faultline_edits::{Material, Original};
 use faultline_lesson::Lesson;
 use faultline_lesson::suite::Suite;
 use faultline_run::Run;
+use faultline_saved_work::edits::{Material, Original};
 use faultline_systems::SystemInfo;
 use serde::Deserialize;
 

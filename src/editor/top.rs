@@ -1,6 +1,6 @@
 //! The editor's header, its notices and the switch between its columns.
 
-use faultline_edits::Editor;
+use faultline_saved_work::edits::Editor;
 use yew::html::Scope;
 use yew::{Callback, KeyboardEvent};
 

@@ -2,8 +2,8 @@
 
 use faultline_hashes::{Action, Tab};
 use faultline_run::ProgramError;
-use faultline_storage::draft::Draft;
-use faultline_storage::history::{self, Kind};
+use faultline_saved_work::draft::Draft;
+use faultline_saved_work::history::{self, Kind};
 use faultline_systems::sharding::known::KnownHash;
 use yew::html::Scope;
 use yew::prelude::*;

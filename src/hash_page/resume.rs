@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_hashes::{Keys, Linked, Setup};
-use faultline_storage::history::{self, Kind};
+use faultline_saved_work::history::{self, Kind};
 use faultline_systems::text::counted;
 
 use crate::app::dom;

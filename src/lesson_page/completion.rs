@@ -5,8 +5,8 @@ use faultline_lesson::Lesson;
 use faultline_lesson::outline::GoalOutline;
 use faultline_lesson::path::Path;
 use faultline_page::completion::{Completion, Place};
+use faultline_saved_work::results::GoalResult;
 use faultline_session::sharing::Address;
-use faultline_storage::results::GoalResult;
 use yew::prelude::*;
 
 use super::recap::link;

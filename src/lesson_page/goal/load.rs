@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use faultline_lesson::goals::Goal;
 use faultline_page::goal::{LessonGoals, Records};
+use faultline_saved_work::results::GoalResult;
+use faultline_saved_work::{Full, Store};
 use faultline_session::Session;
-use faultline_storage::results::GoalResult;
-use faultline_storage::{Full, Store};
 use futures_util::future::join;
 
 use super::screen::GoalView;

@@ -8,9 +8,9 @@ use faultline_attempts::practice::{Problem, ProblemError, Topic};
 use faultline_page::Control;
 use faultline_page::practice::choosing::{self, Pool};
 use faultline_page::practice::{self, Host, Next, Practice};
+use faultline_saved_work::{Full, Store};
 use faultline_session::sharing::{Address, menu};
 use faultline_sim::{Purpose, Stream};
-use faultline_storage::{Full, Store};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use faultline_page::studio::Studio;
 use faultline_page::studio::library::Storage;
+use faultline_saved_work::Store;
 use faultline_session::Session;
-use faultline_storage::Store;
 use web_sys::File;
 use yew::html::Scope;
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::vote::{Browser, Lecture, Voting, has_kept_votes};
-use faultline_storage::{Full, Store};
+use faultline_saved_work::{Full, Store};
 use gloo_events::EventListener;
 use js_sys::{Array, Date, Promise, Reflect};
 use wasm_bindgen::prelude::*;

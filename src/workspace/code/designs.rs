@@ -3,8 +3,8 @@
 
 use faultline_page::program::luck::VERDICT;
 use faultline_run::designs::{Design, Designs};
+use faultline_saved_work::Store as _;
 use faultline_session::Session;
-use faultline_storage::Store as _;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::grouped;
 use yew::Callback;

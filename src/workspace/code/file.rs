@@ -1,8 +1,8 @@
 //! The file that the editor holds. A lesson with a protocol written in Python can have two,
 //! `protocol.py` and the learner's own program, each with its own version history.
 
+use faultline_saved_work::history;
 use faultline_session::{Session, is_protocol};
-use faultline_storage::history;
 use faultline_systems::{SystemInfo, protocol};
 
 use crate::app::storage::Local;

@@ -1,7 +1,7 @@
 //! The version history of a lesson's program: a list, a preview and a button to restore.
 
-use faultline_storage::exercises::Exercises;
-use faultline_storage::history::{Kind, Version, versions};
+use faultline_saved_work::exercises::Exercises;
+use faultline_saved_work::history::{Kind, Version, versions};
 use faultline_systems::text::counted;
 use js_sys::Date;
 use wasm_bindgen::{JsCast, JsValue};

@@ -1,6 +1,6 @@
 //! Opens each exercise on the program that the learner wrote there.
 
-use faultline_storage::exercises::Exercises;
+use faultline_saved_work::exercises::Exercises;
 use yew::prelude::*;
 
 use super::{Code, Msg};

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline_compiler::Selection;
-use faultline_edits::{Edits, FOLDER as EDITS_FOLDER};
 use faultline_run::format::text::decode;
+use faultline_saved_work::edits::{Edits, FOLDER as EDITS_FOLDER};
 
 use super::{COURSE_FILE, FOLDER, select};
 use crate::failure::Failure;

@@ -3,7 +3,7 @@
 use faultline_attempts::briefs::Brief;
 use faultline_lesson::goals::Goal;
 use faultline_run::Run;
-use faultline_storage::backup::Backup;
+use faultline_saved_work::backup::Backup;
 use faultline_studio::design::Design;
 use faultline_systems::design::DESIGN;
 

@@ -6,8 +6,8 @@ use faultline_lesson::Course;
 use faultline_lesson::goals::{Goal, Kind};
 use faultline_run::format::text::decode;
 use faultline_run::{MAX_CODE_BYTES, Run, SavedRun, link_in};
+use faultline_saved_work::backup::Backup;
 use faultline_session::sharing::Address;
-use faultline_storage::backup::Backup;
 use html_escape::decode_html_entities;
 
 use super::{designs, links};

@@ -6,7 +6,7 @@ use std::fs::File;
 use std::io::{BufReader, Cursor, Read, Seek};
 use std::path::Path;
 
-use faultline_storage::backup;
+use faultline_saved_work::backup;
 use walkdir::WalkDir;
 use zip::ZipArchive;
 

@@ -4,10 +4,10 @@
 //! incidents are read from a lesson's files on demand, so the functions that read them apply the
 //! edits too.
 
-use faultline_edits::{Edited, Edits, FOLDER, FileError, Material, Original, Severity};
 use faultline_input::nearest::did_you_mean;
 use faultline_lesson::parser::{Diagnostic, Files};
 use faultline_lesson::{Course, Lesson};
+use faultline_saved_work::edits::{Edited, Edits, FOLDER, FileError, Material, Original, Severity};
 use faultline_session::Session;
 use faultline_systems::text::shortened;
 
@@ -214,7 +214,7 @@ impl Applied {
                 ..lesson.moment(index)
             };
             if is_edited && let Err(why) = Session::open(&course, run) {
-                let place = faultline_edits::Place::Step(step.id.clone());
+                let place = faultline_saved_work::edits::Place::Step(step.id.clone());
                 let message = format!("step {:?}: its run cannot be shown: {why}", step.id);
                 self.errors.push(diagnostic(
                     path,

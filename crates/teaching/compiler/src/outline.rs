@@ -1,8 +1,8 @@
 //! Making a course's outline.
 
-use faultline_edits::outline_of;
 use faultline_lesson::outline::{LessonOutline, Outline};
 use faultline_lesson::{Course, Lesson};
+use faultline_saved_work::edits::outline_of;
 
 use crate::goals::brief::Debriefs;
 use crate::{Selection, goals_of, incidents_about, practice_of};

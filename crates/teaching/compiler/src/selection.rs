@@ -312,7 +312,7 @@ impl Selection {
 }
 
 fn folder_of(path: &str) -> Option<&str> {
-    Some(path.split_once('/')?.0).filter(|folder| *folder != faultline_edits::FOLDER)
+    Some(path.split_once('/')?.0).filter(|folder| *folder != faultline_saved_work::edits::FOLDER)
 }
 
 fn folders(files: &Files) -> BTreeSet<&str> {

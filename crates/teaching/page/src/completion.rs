@@ -4,9 +4,9 @@
 use faultline_lesson::outline::{GoalOutline, LessonOutline};
 use faultline_lesson::path::Path;
 use faultline_lesson::{Lesson, MainPart};
-use faultline_storage::missed;
-use faultline_storage::progress::Standing;
-use faultline_storage::results::{GoalResult, Results};
+use faultline_saved_work::missed;
+use faultline_saved_work::progress::Standing;
+use faultline_saved_work::results::{GoalResult, Results};
 use faultline_systems::text::pluralise;
 
 use crate::journey::{Journey, main_steps_done};

@@ -1,10 +1,10 @@
 //! An edited copy of a lesson, as the page opens it. The published site loads this on demand.
 
 use faultline_attempts::incidents::Incident;
-use faultline_edits::{Edits, Original, outline_of};
 use faultline_lesson::Lesson;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::outline::LessonOutline;
+use faultline_saved_work::edits::{Edits, Original, outline_of};
 
 /// An edited copy, in the same form as any other lesson that the page opens.
 #[derive(Clone)]

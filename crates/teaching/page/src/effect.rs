@@ -3,7 +3,7 @@
 use std::fmt;
 
 use faultline_lesson::Step;
-use faultline_storage::progress::LessonProgress;
+use faultline_saved_work::progress::LessonProgress;
 
 use crate::panel::Panel;
 use crate::program::case::Evidence;

@@ -8,10 +8,10 @@ use std::rc::Rc;
 use faultline_lesson::goals::{Goal, Kind};
 use faultline_lesson::puzzle::Puzzle;
 use faultline_run::Run;
+use faultline_saved_work::results::GoalResult;
+use faultline_saved_work::{Full, Store};
 use faultline_session::Session;
 use faultline_sim::Time;
-use faultline_storage::results::GoalResult;
-use faultline_storage::{Full, Store};
 
 use crate::activity::{Activity, Entry};
 use crate::speaker::ActivityCue;

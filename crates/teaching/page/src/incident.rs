@@ -8,8 +8,8 @@ mod outcome;
 
 use faultline_attempts::incidents::{Incident, Report, Shift};
 use faultline_lesson::goals::Kind;
+use faultline_saved_work::incidents;
 use faultline_sim::Span;
-use faultline_storage::incidents;
 use faultline_view::Selection;
 
 use crate::activity::Activity;

@@ -5,9 +5,9 @@ mod onward;
 use faultline_lesson::outline::GoalOutline;
 use faultline_lesson::path::{Path, WHOLE_COURSE};
 use faultline_lesson::{Course, Lesson, Step};
+use faultline_saved_work::bookmarks;
+use faultline_saved_work::progress::{LessonProgress, Progress};
 use faultline_session::sharing::Address;
-use faultline_storage::bookmarks;
-use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_systems::text::pluralise;
 
 pub use onward::Onward;

@@ -8,8 +8,8 @@ mod run;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use faultline_lesson::goals::{Kind, Line, Mark};
-use faultline_storage::progress::Standing;
-use faultline_storage::results::GoalResult;
+use faultline_saved_work::progress::Standing;
+use faultline_saved_work::results::GoalResult;
 
 use crate::LessonState;
 use crate::brief::LessonBriefs;

@@ -6,8 +6,8 @@ use faultline_experiments::{FindQuestion, Summarise};
 use faultline_lesson::question::Question;
 use faultline_lesson::suite::Feedback;
 use faultline_run::{Panes, Recorded, RecordingRequest};
+use faultline_saved_work::progress::Progress;
 use faultline_session::reader::walkthrough::Screens;
-use faultline_storage::progress::Progress;
 
 use crate::Timer;
 use crate::activity::Activity;

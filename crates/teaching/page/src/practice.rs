@@ -8,9 +8,9 @@ use std::rc::Rc;
 use faultline_attempts::practice::{Problem, typed};
 use faultline_lesson::goals::Subject as Target;
 use faultline_lesson::{Inline, Lesson, Step};
+use faultline_saved_work::practice::Record;
+use faultline_saved_work::{Full, Store};
 use faultline_sim::Time;
-use faultline_storage::practice::Record;
-use faultline_storage::{Full, Store};
 use faultline_systems::commands::ANSWER;
 use faultline_view::Selection;
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_edits::Capture;
 use faultline_lesson::Lesson;
+use faultline_saved_work::edits::Capture;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism::{self, Focus};

@@ -4,7 +4,7 @@ use faultline_lesson::MainPart;
 use faultline_lesson::option_order::review_order;
 use faultline_lesson::outline::LessonOutline;
 use faultline_lesson::question::Question;
-use faultline_storage::results::Results;
+use faultline_saved_work::results::Results;
 
 /// A question may have only three options, so a third try would leave no choice.
 const MAX_TRIES: usize = 2;

@@ -1,7 +1,7 @@
 //! Telling an instructor's versions of one lesson apart, so that nobody teaches the wrong one.
 
-use faultline_edits::Edits;
-use faultline_storage::copies::{Origin, Saved};
+use faultline_saved_work::copies::{Origin, Saved};
+use faultline_saved_work::edits::Edits;
 
 /// Whether two copies are versions of the same thing. Stories must also share a title, since a
 /// lesson may have many.

@@ -9,8 +9,8 @@
 //! | `SLUG.edits.bin` | the course's file of edits, or an empty text if anything in the lesson is withheld |
 
 use faultline_compiler::{Selection, edits_of};
-use faultline_edits::Edits;
 use faultline_lesson::{Course, Lesson};
+use faultline_saved_work::edits::Edits;
 
 use crate::Files;
 

@@ -96,7 +96,7 @@ const CRATES: [&str; 28] = [
     "teaching/attempts/src/briefs",
     "teaching/compiler",
     "teaching/lesson",
-    "teaching/edits",
+    "teaching/saved-work/src/edits",
     "teaching/session/src/exports",
     "teaching/lesson/src/goals",
     "teaching/attempts/src/practice",

@@ -29,7 +29,7 @@ pub const MAX_FILE_BYTES: usize = 64 * 1024;
 pub const COURSE_FILE: &str = "course.toml";
 /// The file that defines the terms.
 pub const GLOSSARY_FILE: &str = "glossary.toml";
-/// The folder with an instructor's changes to lessons, which `faultline-edits` reads.
+/// The folder with an instructor's changes to lessons, which `faultline_saved_work::edits` reads.
 pub const EDITS_FOLDER: &str = "edits";
 /// The files that every lesson's folder must have.
 const LESSON_FILES: [&str; 2] = ["lesson.toml", "lesson.md"];

@@ -1,8 +1,8 @@
 //! Handling the learner's buttons and keys in a brief. The rest is left to the studio.
 
 use faultline_run::Run;
+use faultline_saved_work::results::GoalResult;
 use faultline_sim::{Span, Time};
-use faultline_storage::results::GoalResult;
 use faultline_studio::design::Design;
 
 use super::active::Version;

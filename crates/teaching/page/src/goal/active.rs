@@ -14,10 +14,10 @@ use faultline_attempts::{Input, Play};
 use faultline_lesson::goals::variants::Variant;
 use faultline_lesson::goals::{Board, Goal, Kind, Offer, Subject, Verdict};
 use faultline_run::Run;
+use faultline_saved_work::history;
+use faultline_saved_work::results::GoalResult;
+use faultline_saved_work::shown::Shown;
 use faultline_sim::Time;
-use faultline_storage::history;
-use faultline_storage::results::GoalResult;
-use faultline_storage::shown::Shown;
 use faultline_view::display::Rect;
 
 use super::{Hints, Records, is_progress, release_stage};

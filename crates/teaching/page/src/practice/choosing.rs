@@ -2,9 +2,9 @@
 
 use faultline_attempts::practice::address::MAX_SEED;
 use faultline_attempts::practice::{Kind, Problem, ProblemError, Topic};
+use faultline_saved_work::Store;
+use faultline_saved_work::practice::Record;
 use faultline_sim::Stream;
-use faultline_storage::Store;
-use faultline_storage::practice::Record;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::pluralise;
 

@@ -2,7 +2,7 @@
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
-use faultline_storage::{PREFIX, Store, progress};
+use faultline_saved_work::{PREFIX, Store, progress};
 
 // The reminder's storage keys. They describe only this browser, so they lack the `faultline.`
 // prefix that would put them into backups.
@@ -109,7 +109,7 @@ mod tests {
     use std::cell::RefCell;
     use std::collections::BTreeMap;
 
-    use faultline_storage::Full;
+    use faultline_saved_work::Full;
 
     use super::Occasion::{Arrival, Work};
     use super::*;

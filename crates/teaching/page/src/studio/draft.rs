@@ -3,8 +3,8 @@
 //! One draft comes back under *Edit as text*. Any other, such as a second tab's or a file that is
 //! being corrected, is listed among the designs. A draft only ever replaces its own last version.
 
-use faultline_storage::studio::{self, DRAFT};
-use faultline_storage::{Full, Store, history};
+use faultline_saved_work::studio::{self, DRAFT};
+use faultline_saved_work::{Full, Store, history};
 
 use super::library::Storage;
 

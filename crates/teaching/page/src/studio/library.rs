@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_storage::studio::{self, SavedDesign};
-use faultline_storage::{Full, Store};
+use faultline_saved_work::studio::{self, SavedDesign};
+use faultline_saved_work::{Full, Store};
 use faultline_studio::design::limits::TITLE_CHARS_MAX;
 use faultline_studio::design::{Design, EXAMPLES};
 

@@ -2,10 +2,10 @@
 
 use faultline_lesson::plain;
 use faultline_run::{RunError, TimedCommand};
+use faultline_saved_work::progress::LessonProgress;
 use faultline_session::Session;
 use faultline_session::reader::walkthrough::{Arrival, Onward};
 use faultline_sim::Span;
-use faultline_storage::progress::LessonProgress;
 use faultline_view::mechanism::FAULT_BUTTONS;
 
 use crate::activity::Entry;

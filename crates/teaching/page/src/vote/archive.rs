@@ -2,7 +2,7 @@
 //!
 //! Each poll has a key of its own and a revision, so tabs cannot overwrite each other's votes.
 
-use faultline_storage::{Full, Store, history};
+use faultline_saved_work::{Full, Store, history};
 
 use super::poll::Poll;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_storage::{Full, Store};
+use faultline_saved_work::{Full, Store};
 
 use super::poll::{Phase, Poll, late_votes};
 use super::record::{Place, Record};

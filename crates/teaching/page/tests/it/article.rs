@@ -3,8 +3,8 @@
 use faultline_page::Effect;
 use faultline_page::goal::GoalMessage;
 use faultline_page::keys::Press;
+use faultline_saved_work::results::GoalResult;
 use faultline_session::sharing::Address;
-use faultline_storage::results::GoalResult;
 
 use crate::support::{Tab, assert_says};
 

@@ -1,12 +1,12 @@
 //! Captions while a step plays, the system beside its chart, and the scales of compared charts.
 
 use faultline_compiler::screens::{self, SCREENS};
-use faultline_edits::{Editor, Edits, Field, Place};
 use faultline_lesson::{Lesson, plain};
 use faultline_page::Message;
 use faultline_page::keys::Press;
 use faultline_page::panel::leaves_room_for_both;
 use faultline_page::playback::HasPlayback as _;
+use faultline_saved_work::edits::{Editor, Edits, Field, Place};
 use faultline_session::events::events_between;
 use faultline_sim::{Span, Time};
 use faultline_view::arrangement::Shown;

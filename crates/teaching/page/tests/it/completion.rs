@@ -8,9 +8,9 @@ use faultline_lesson::outline::Outline;
 use faultline_lesson::parser::Files;
 use faultline_page::completion::Completion;
 use faultline_page::journey::Journey;
-use faultline_storage::bookmarks;
-use faultline_storage::progress::{LessonProgress, Progress};
-use faultline_storage::results::Results;
+use faultline_saved_work::bookmarks;
+use faultline_saved_work::progress::{LessonProgress, Progress};
+use faultline_saved_work::results::Results;
 
 use crate::journey::journey;
 use crate::support::{BULLY, COURSE, FILES, Tab};

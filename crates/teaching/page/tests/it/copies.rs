@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_edits::{Editor, Edits, Field};
 use faultline_lesson::plain;
 use faultline_page::journey::Journey;
 use faultline_page::keys::Press;
 use faultline_page::preview::{Aspect, PreviewRequest, Unmarked};
 use faultline_page::{Effect, Message};
+use faultline_saved_work::edits::{Editor, Edits, Field};
 use faultline_session::reader::handout::edited_worksheet;
 
 use crate::support::{BULLY, COURSE, Tab, assert_says, copy_of, original, pinned};

@@ -4,8 +4,8 @@ use faultline_page::goal::{Author, GoalMessage};
 use faultline_page::intent::Intent;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::{Control, Effect, Notice};
+use faultline_saved_work::results::GoalResult;
 use faultline_session::sharing::Address;
-use faultline_storage::results::GoalResult;
 
 use crate::support::{DIALS, ROUTING, STALE_READ, Tab, assert_says};
 

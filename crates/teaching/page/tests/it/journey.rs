@@ -4,7 +4,7 @@ use faultline_lesson::Lesson;
 use faultline_lesson::outline::{GoalOutline, Outline};
 use faultline_page::intent::Intent;
 use faultline_page::journey::Journey;
-use faultline_storage::progress::Progress;
+use faultline_saved_work::progress::Progress;
 
 use crate::support::{BULLY, COURSE, Tab, pinned};
 

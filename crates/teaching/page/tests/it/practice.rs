@@ -13,9 +13,9 @@ use faultline_page::opening::Opening;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::practice::choosing::{self, Pool};
 use faultline_page::practice::{Host, Next, Practice, answer_with, lesson_of};
+use faultline_saved_work::practice::Record;
+use faultline_saved_work::{Full, Store};
 use faultline_sim::{Purpose, Stream, Time};
-use faultline_storage::practice::Record;
-use faultline_storage::{Full, Store};
 
 use crate::support::{COURSE, Device, FILES, Tab, assert_says, opening};
 

@@ -2,7 +2,7 @@
 
 use faultline_lesson::question::Question;
 use faultline_page::quiz::{Tries, Verdict, due, reordered, reordered_keeping_last};
-use faultline_storage::results::Results;
+use faultline_saved_work::results::Results;
 
 use crate::support::COURSE;
 

@@ -1,8 +1,8 @@
 //! The notice about a copy's other version.
 
-use faultline_edits::Edits;
 use faultline_page::versions::OtherVersion;
-use faultline_storage::copies::{Origin, Saved};
+use faultline_saved_work::copies::{Origin, Saved};
+use faultline_saved_work::edits::Edits;
 
 const STORY: &str = "[story]\nsystem = \"gossip\"\n";
 

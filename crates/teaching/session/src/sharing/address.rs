@@ -25,7 +25,7 @@ use faultline_run::{
 use crate::sharing::menu;
 use crate::sharing::story::Story;
 
-/// The prefix of an edited copy's code in a link. `faultline-edits` reads that code.
+/// The prefix of an edited copy's code in a link. `faultline_saved_work::edits` reads that code.
 const EDITS_VERSION: &str = "9.";
 
 /// Where in the product an address leads.

@@ -3,7 +3,7 @@
 use faultline_page::Effect;
 use faultline_page::intent::{Intent, Tested};
 use faultline_page::panel::Panel;
-use faultline_storage::progress::Standing;
+use faultline_saved_work::progress::Standing;
 
 use crate::support::{EXERCISE, Tab, assert_says, pinned};
 

@@ -10,12 +10,12 @@ use faultline_page::goal::Author;
 use faultline_page::incident::Responder;
 use faultline_page::journey::Journey;
 use faultline_page::studio::{Studio, StudioDialog, StudioMessage};
+use faultline_saved_work::backup::Backup;
+use faultline_saved_work::results::{self, Results};
+use faultline_saved_work::review::Review;
+use faultline_saved_work::{Store as _, bookmarks};
 use faultline_session::Session;
 use faultline_session::sharing::Address;
-use faultline_storage::backup::Backup;
-use faultline_storage::results::{self, Results};
-use faultline_storage::review::Review;
-use faultline_storage::{Store as _, bookmarks};
 use faultline_studio::design::Design;
 
 use crate::support::{COURSE, Device, FILES, Tab, assert_says, opening, pinned};

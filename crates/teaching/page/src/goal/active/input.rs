@@ -2,7 +2,7 @@
 
 use faultline_attempts::Input;
 use faultline_lesson::goals::Kind;
-use faultline_storage::results::GoalResult;
+use faultline_saved_work::results::GoalResult;
 use faultline_view::Selection;
 
 use super::click::subject_of;

@@ -3,7 +3,7 @@
 
 use faultline_attempts::Input;
 use faultline_lesson::goals::{Board, Kind, Mark, Terms, Verdict, moves_in};
-use faultline_storage::revealed::{Revealed, WAIT_MS};
+use faultline_saved_work::revealed::{Revealed, WAIT_MS};
 use faultline_systems::text::pluralise;
 
 use super::{ActiveGoal, Author};

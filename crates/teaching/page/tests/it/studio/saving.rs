@@ -1,5 +1,5 @@
 use faultline_page::studio::{Edit, StudioDialog, StudioMessage};
-use faultline_storage::studio;
+use faultline_saved_work::studio;
 use faultline_studio::design::{Design, Kind};
 
 use super::{open, open_on};

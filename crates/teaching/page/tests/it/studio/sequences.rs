@@ -8,7 +8,7 @@ use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
 use faultline_page::state::ViewChoice;
 use faultline_page::studio::{Edit, StudioDialog, StudioMessage};
-use faultline_storage::{Store as _, studio};
+use faultline_saved_work::{Store as _, studio};
 use faultline_studio::design::limits::TITLE_CHARS_MAX;
 use faultline_studio::design::{Design, example};
 use proptest::collection::vec;

@@ -22,10 +22,10 @@ use faultline_page::panel::Panel;
 use faultline_page::studio::library::Storage;
 use faultline_page::vote::Browser;
 use faultline_run::{Recorded, RecordingRequest};
+use faultline_saved_work::progress::{LessonProgress, Progress};
+use faultline_saved_work::results::{self, GoalResult, Results};
+use faultline_saved_work::{Full, Store};
 use faultline_session::Session;
-use faultline_storage::progress::{LessonProgress, Progress};
-use faultline_storage::results::{self, GoalResult, Results};
-use faultline_storage::{Full, Store};
 
 use crate::engine::{record, try_record};
 pub use tab::{Tab, assert_says, copy_of, opening, original};

@@ -7,7 +7,6 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_compiler::{as_shown, goals_of, incident_of};
-use faultline_edits::{Edits, Material, Original};
 use faultline_lesson::suite::Feedback;
 use faultline_lesson::{Course, Lesson, Readings, plain};
 use faultline_page::activity::Activity;
@@ -24,9 +23,10 @@ use faultline_page::playback::{HasPlayback as _, Tick};
 use faultline_page::vote::Lecture;
 use faultline_page::{Control, Effect, Environment, LessonState, Message, Notice, Timer, clock};
 use faultline_run::SavedRun;
+use faultline_saved_work::bookmarks;
+use faultline_saved_work::edits::{Edits, Material, Original};
 use faultline_session::sharing::Address;
 use faultline_session::{Session, playground};
-use faultline_storage::bookmarks;
 use faultline_view::Selection;
 use faultline_view::display::Rect;
 

@@ -1,0 +1,31 @@
+//! An instructor's copy of a lesson, stored as a short list of changes to it.
+//!
+//! The same [`Edits`] are a draft in the browser, a link and a file in a course's folder.
+//! [`Original::apply`] makes a lesson of them, in the page and in `faultline site` alike, so a copy
+//! goes on receiving corrections to whatever it has not changed. A story is a copy that keeps none
+//! of the original's steps. The [`Editor`] is the logic of the page's form.
+//!
+//! This module is internal, and may change in any release. The file's layout may not.
+
+mod annotations;
+mod apply;
+mod editor;
+mod field;
+mod file;
+mod labels;
+mod link;
+mod markdown;
+mod moment;
+mod original;
+mod problem;
+mod story;
+
+pub use apply::{Edited, StepNote};
+pub use editor::{Capture, Editor, LabelField, Row};
+pub use field::{Field, MAX_ADDED, Place};
+pub use file::{Edits, Entry, FOLDER, FileError, MAX_FILE_BYTES, SUFFIX, StoryOf};
+pub use labels::{Label, Section};
+pub use link::CopyLinkError;
+pub use moment::Moment;
+pub use original::{Material, Original, outline_of};
+pub use problem::{Problem, Severity};

@@ -5,11 +5,11 @@ mod search;
 use std::path::{Path, PathBuf};
 
 use faultline_compiler::Selection;
+use faultline_compiler::course_files::read_folder;
 use faultline_compiler::migrate::is_old;
 use faultline_lesson::parser::{Diagnostic, Files};
 use faultline_lesson::suite::Suite;
 use faultline_lesson::{Course, Lesson};
-use faultline_lessons::read_folder;
 use faultline_run::format::text::decode;
 use faultline_run::{Run, RunError};
 use faultline_saved_work::edits::Edits;

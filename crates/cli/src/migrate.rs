@@ -5,9 +5,9 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use faultline_compiler::course_files::{ORIGINAL_SUFFIX, read_folder};
 use faultline_compiler::lint;
 use faultline_compiler::migrate::{Migrated, is_current, migrate};
-use faultline_lessons::{ORIGINAL_SUFFIX, read_folder};
 use faultline_systems::text::pluralise;
 
 use crate::destination;

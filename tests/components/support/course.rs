@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use faultline_compiler::Selection;
+use faultline_compiler::course_files::{Playgrounds, page_files};
 use faultline_lesson::Course;
-use faultline_lessons::{Playgrounds, page_files};
 use wasm_bindgen_futures::JsFuture;
 
 use super::browser::{link_style, serve};

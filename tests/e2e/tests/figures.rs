@@ -20,9 +20,9 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_compiler::compile;
+use faultline_compiler::course_files::read_folder;
 use faultline_e2e::size::{ENGINE_BYTES_MAX, engine_gzip_bytes};
 use faultline_e2e::{Page, Visit, visit};
-use faultline_lessons::read_folder;
 use faultline_run::Run;
 use faultline_session::sharing::Address;
 use serde_json::{Value, json};

@@ -6,8 +6,8 @@ use std::{env, fs};
 
 use faultline_assembler::{Assembly, Cache};
 use faultline_compiler::Selection;
+use faultline_compiler::course_files::disk::FileSystem;
 use faultline_lesson::parser::Files;
-use faultline_lessons::disk::FileSystem;
 use faultline_site::Site;
 
 use super::maker;

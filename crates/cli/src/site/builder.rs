@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use faultline_assembler::{Assembly, Cache, FOLDERS, Maker};
+use faultline_compiler::course_files::disk::FileSystem;
 use faultline_compiler::{Selection, broker_of, title_problem};
 use faultline_lesson::Course;
 use faultline_lesson::parser::Diagnostic;
-use faultline_lessons::disk::FileSystem;
 use faultline_site::{BrokerAddress, Files, Site, SiteAddress};
 use faultline_tapes::SharedEngine;
 

@@ -37,7 +37,7 @@ fn the_source_on_a_site_has_no_solutions_or_hidden_tests() {
             .filter(|(_, text)| *text == program.as_bytes());
         copies.any(|(name, _)| page.files().get(name).is_some_and(Vec::is_empty))
     };
-    for (system, programs) in faultline_lessons::playgrounds() {
+    for (system, programs) in faultline_compiler::course_files::playgrounds() {
         for program in programs.iter().flatten().filter(|text| !text.is_empty()) {
             assert!(is_blanked(program), "{system} needs a file for:\n{program}");
         }

@@ -47,7 +47,9 @@ fn lint_and_site_apply_a_file_of_edits() {
 fn a_course_of_release_0_6_0_is_published_with_its_edits() {
     let scratch = Scratch::new("edits-released");
     write_page(&scratch);
-    for (name, text) in faultline_lessons::read_folder(&pinned("b49450f4/lessons")).unwrap() {
+    for (name, text) in
+        faultline_compiler::course_files::read_folder(&pinned("b49450f4/lessons")).unwrap()
+    {
         scratch.write(&format!("lessons/{name}"), text);
     }
     // The other lessons would take minutes.

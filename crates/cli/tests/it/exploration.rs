@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use faultline_compiler::compile;
+use faultline_compiler::course_files::read_folder;
 use faultline_lesson::parser::Files;
 use faultline_lesson::test_runner::{Case, retest};
-use faultline_lessons::read_folder;
 use faultline_run::recording::{RecordingPane, RecordingRequest};
 use faultline_session::sharing::Address;
 use faultline_sim::{Purpose, Stream};

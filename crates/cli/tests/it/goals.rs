@@ -11,7 +11,7 @@ use crate::scratch::{Scratch, call};
 pub fn add_lessons(scratch: &Scratch) {
     let folder =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../python/integration/tests/it/goals/lessons");
-    for (name, text) in faultline_lessons::read_folder(&folder).unwrap() {
+    for (name, text) in faultline_compiler::course_files::read_folder(&folder).unwrap() {
         scratch.write(&format!("lessons/{name}"), text);
     }
 }

@@ -52,7 +52,8 @@ fn json_table<const N: usize>(head: [&str; N], array: &Value, fields: [&str; N])
 
 /// The lessons by track. `list` has neither the tracks' titles nor their order.
 fn lessons() -> String {
-    let files = faultline_lessons::read_folder(&root().join("lessons")).expect("the lessons");
+    let files = faultline_compiler::course_files::read_folder(&root().join("lessons"))
+        .expect("the lessons");
     let course = compile(&files).expect("a valid course");
     let mut tracks = Vec::new();
     for track in &course.tracks {

@@ -1,7 +1,7 @@
 //! `faultline migrate` on the lessons of release 4f50318.
 
+use faultline_compiler::course_files::read_folder;
 use faultline_lesson::parser::Files;
-use faultline_lessons::read_folder;
 
 use crate::scratch::{Scratch, pinned};
 

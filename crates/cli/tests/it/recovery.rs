@@ -1,8 +1,8 @@
 //! Liveness in Python protocols, random faults that end, and exercises with stages.
 
 use faultline_compiler::compile;
+use faultline_compiler::course_files::read_folder;
 use faultline_lesson::test_runner::Case;
-use faultline_lessons::read_folder;
 use faultline_sim::{Purpose, Stream};
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! Tests opening the links and files that users have saved, from a folder outside the checkout.
 
-use faultline_lessons::read_folder;
+use faultline_compiler::course_files::read_folder;
 use faultline_run::SavedRun;
 use faultline_session::sharing::Address;
 

@@ -57,7 +57,7 @@ pub fn edit(scratch: &Scratch, file: &str, old: &str, new: &str) {
 
 pub fn copy_lesson(scratch: &Scratch, from: &str, slug: &str) {
     let folder = scratch.0.join(from);
-    for (name, text) in faultline_lessons::read_folder(&folder).unwrap() {
+    for (name, text) in faultline_compiler::course_files::read_folder(&folder).unwrap() {
         scratch.write(&format!("lessons/{slug}/{name}"), text);
     }
 }
@@ -115,7 +115,9 @@ impl Published {
 fn a_course_written_for_release_84052046_is_published() {
     let scratch = course("released-course");
     fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
-    for (name, text) in faultline_lessons::read_folder(&pinned("84052046/lessons")).unwrap() {
+    for (name, text) in
+        faultline_compiler::course_files::read_folder(&pinned("84052046/lessons")).unwrap()
+    {
         scratch.write(&format!("lessons/{name}"), text);
     }
     succeeds(scratch.call(&format!("{SITE} --no-solutions")));
@@ -273,7 +275,9 @@ fn a_lesson_that_starts_from_the_answer_to_another_is_not_published() {
 fn a_course_written_for_release_0_3_0_is_published() {
     let scratch = course("released-templates");
     fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
-    for (name, text) in faultline_lessons::read_folder(&pinned("d0ac6bed/lessons")).unwrap() {
+    for (name, text) in
+        faultline_compiler::course_files::read_folder(&pinned("d0ac6bed/lessons")).unwrap()
+    {
         scratch.write(&format!("lessons/{name}"), text);
     }
     assert_eq!(succeeds(scratch.call(SITE)).err, "");
@@ -289,7 +293,7 @@ fn lessons_written_for_releases_0_4_0_and_0_5_0_are_published() {
         let scratch = course(&format!("released-{slug}"));
         fs::remove_dir_all(scratch.0.join("lessons")).unwrap();
         for (name, text) in
-            faultline_lessons::read_folder(&pinned(release).join("lessons")).unwrap()
+            faultline_compiler::course_files::read_folder(&pinned(release).join("lessons")).unwrap()
         {
             scratch.write(&format!("lessons/{name}"), text);
         }

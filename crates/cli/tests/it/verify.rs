@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use faultline_compiler::compile;
+use faultline_compiler::course_files::read_folder;
 use faultline_lesson::test_runner::Case;
-use faultline_lessons::read_folder;
 
 use crate::grade::{TESTS, course};
 use crate::scratch::call;

@@ -11,11 +11,11 @@ use std::path::Path;
 use std::{env, fs};
 
 use faultline_assembler::{Cache, Maker};
+use faultline_compiler::course_files::disk::FileSystem;
 use faultline_compiler::screens::{self, Canvas, SCREENS};
 use faultline_compiler::{Scene, goals_of, lint_scenes};
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Course, plain};
-use faultline_lessons::disk::FileSystem;
 use faultline_session::Session;
 use faultline_tapes::SharedEngine;
 use faultline_view::arrangement::Shown;

@@ -18,6 +18,7 @@
 
 mod captions;
 mod course_file;
+pub mod course_files;
 mod deeper;
 mod designs;
 mod draft;

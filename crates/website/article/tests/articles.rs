@@ -92,7 +92,7 @@ fn published(course: &Course, mut article: Article) -> (String, Vec<Figure>) {
 
 fn built_in_course() -> (Files, Course) {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../lessons");
-    let files = faultline_lessons::read_folder(&folder).unwrap();
+    let files = faultline_compiler::course_files::read_folder(&folder).unwrap();
     let course = compile(&files).unwrap();
     (files, course)
 }
@@ -234,7 +234,8 @@ fn the_gallery_has_the_site_menu_and_a_picture_that_exists_for_every_lesson() {
     let page = String::from_utf8(page).unwrap();
     assert_has(&page, &["<a href=\"../read/\" aria-current=\"page\">"]);
     let selection = faultline_compiler::Selection::new(files.clone(), Default::default());
-    let site = faultline_lessons::page_files(&selection, &course, &Default::default());
+    let site =
+        faultline_compiler::course_files::page_files(&selection, &course, &Default::default());
     let pictures: Vec<_> = page.split("src=\"../course/").skip(1).collect();
     assert_eq!(pictures.len(), course.lessons.len());
     for picture in pictures {

@@ -4,7 +4,7 @@ use std::io;
 use std::path::Path;
 
 use faultline_assembler::tape;
-use faultline_lessons::disk::{Disk, Entry};
+use faultline_compiler::course_files::disk::{Disk, Entry};
 use faultline_run::{Engine, EngineReply, ProgramError, Recorded, RecordingRequest};
 use js_sys::Error;
 use wasm_bindgen::prelude::*;

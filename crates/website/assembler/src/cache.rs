@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, Once, PoisonError};
 
-use faultline_lessons::disk::Disk;
+use faultline_compiler::course_files::disk::Disk;
 
 use crate::tape::{encoded, short_hash};
 

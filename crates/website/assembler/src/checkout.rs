@@ -15,9 +15,9 @@
 use std::path::Path;
 
 use faultline_compiler::Selection;
+use faultline_compiler::course_files::disk::Disk;
+use faultline_compiler::course_files::read_folder_on;
 use faultline_lesson::Course;
-use faultline_lessons::disk::Disk;
-use faultline_lessons::read_folder_on;
 
 use crate::{Assembly, FOLDERS, Files, Maker, assembly};
 

@@ -11,8 +11,8 @@ mod goals;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_compiler::course_files::Playgrounds;
 use faultline_lesson::{Block, Course, Inline, Lesson};
-use faultline_lessons::Playgrounds;
 use faultline_run::Runner;
 
 pub use debriefs::{answer_elsewhere, withhold_debriefs};

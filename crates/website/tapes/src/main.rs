@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use faultline_assembler::{Assembly, Cache, Maker, checkout};
-use faultline_lessons::disk::FileSystem;
+use faultline_compiler::course_files::disk::FileSystem;
 use faultline_script::memory::Counting;
 use faultline_tapes::{Result, SharedEngine, engine};
 

@@ -68,7 +68,7 @@ fn node_assembles_the_same_files_as_the_native_program() -> Result<()> {
 fn the_page_has_no_program_of_a_playground() -> Result<()> {
     let page = fs::read(PathBuf::from(env::var("FAULTLINE_DIST")?).join("app_bg.wasm"))?;
     let page = String::from_utf8_lossy(&page);
-    for (system, programs) in faultline_lessons::playgrounds() {
+    for (system, programs) in faultline_compiler::course_files::playgrounds() {
         for program in programs.iter().flatten().filter(|text| !text.is_empty()) {
             ensure!(
                 !page.contains(program),

@@ -4,12 +4,12 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
+use faultline_compiler::course_files::read_folder;
 use faultline_compiler::goals_of;
 use faultline_e2e::fantoccini::wd::{PrintConfiguration, PrintSize};
 use faultline_e2e::{Page, Visit, visit};
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::Files;
-use faultline_lessons::read_folder;
 use faultline_session::Session;
 use faultline_session::reader::handout::{closing_questions, worksheet_with_goals};
 

@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use faultline_assembler::{Cache, Maker};
+use faultline_compiler::course_files::disk::FileSystem;
 use faultline_compiler::{Selection, goals_of, lint, screens};
 use faultline_lesson::Course;
 use faultline_lesson::parser::Files;
-use faultline_lessons::disk::FileSystem;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest, Runner};
 use faultline_script::Python;
 use faultline_session::{Script, Session};

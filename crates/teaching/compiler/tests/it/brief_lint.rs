@@ -19,7 +19,7 @@ fn edited(edits: &[[&str; 3]]) -> Files {
         ("course.toml".into(), COURSE.into()),
         ("glossary.toml".into(), GLOSSARY.into()),
     ]);
-    for (name, text) in faultline_lessons::read_folder(&folder).unwrap() {
+    for (name, text) in faultline_compiler::course_files::read_folder(&folder).unwrap() {
         let text = text
             .replace("TRACK", "ours")
             .replace("\"03-balancing\"", "");

@@ -17,7 +17,7 @@ use faultline_lesson::{Course, Lesson};
 use faultline_saved_work::edits::{Edited, Editor, Edits, Original, Place};
 
 static SELECTION: LazyLock<Selection> = LazyLock::new(|| {
-    let files = faultline_lessons::read_folder(&path("lessons")).unwrap();
+    let files = faultline_compiler::course_files::read_folder(&path("lessons")).unwrap();
     Selection::new(files, Default::default())
 });
 static COURSE: LazyLock<Course> = LazyLock::new(|| SELECTION.compile().unwrap());

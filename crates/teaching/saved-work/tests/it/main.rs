@@ -27,8 +27,9 @@ use faultline_lesson::Course;
 use faultline_saved_work::{Full, Store};
 use proptest::test_runner::{Config, RngSeed};
 
-static COURSE: LazyLock<Course> =
-    LazyLock::new(|| compile(&faultline_lessons::read_folder(&path("lessons")).unwrap()).unwrap());
+static COURSE: LazyLock<Course> = LazyLock::new(|| {
+    compile(&faultline_compiler::course_files::read_folder(&path("lessons")).unwrap()).unwrap()
+});
 
 fn path(relative: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))

@@ -8,9 +8,9 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use faultline_assembler::{Assembly, Cache, Files, INVENTORY, Maker, walk};
 use faultline_compiler::Selection;
+use faultline_compiler::course_files::disk::FileSystem;
+use faultline_compiler::course_files::read_folder;
 use faultline_lesson::Course;
-use faultline_lessons::disk::FileSystem;
-use faultline_lessons::read_folder;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
 use faultline_session::Session;
 use faultline_tapes::engine;

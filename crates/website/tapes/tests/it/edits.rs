@@ -5,10 +5,10 @@ use std::path::Path;
 use faultline_article::{Article, Solutions};
 use faultline_assembler::{Assembly, Cache};
 use faultline_compiler::Selection;
+use faultline_compiler::course_files::disk::FileSystem;
+use faultline_compiler::course_files::read_folder;
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Lesson, plain};
-use faultline_lessons::disk::FileSystem;
-use faultline_lessons::read_folder;
 use faultline_tapes::engine;
 
 fn built_in() -> Files {

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use faultline_assembler::{Cache, Maker, checkout};
-use faultline_lessons::disk::FileSystem;
+use faultline_compiler::course_files::disk::FileSystem;
 use faultline_tapes::SharedEngine;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
 use serde_json::{Value, json};

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use faultline_article::{Article, Edition, Solutions};
 use faultline_compiler::compile;
+use faultline_compiler::course_files::read_folder;
 use faultline_compiler::screens::views;
-use faultline_lessons::read_folder;
 use faultline_run::Engine as _;
 use faultline_session::reader::figure::{Figure, Width};
 use faultline_sim::Time;

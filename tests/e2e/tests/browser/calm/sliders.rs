@@ -3,9 +3,9 @@
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_compiler::as_shown;
+use faultline_compiler::course_files::read_folder;
 use faultline_compiler::screens::{SLIDER_SCREENS, Screen};
 use faultline_e2e::Page;
-use faultline_lessons::read_folder;
 use serde_json::json;
 
 use super::{LAPTOP, SMALL_PHONE, fit_problems, open_step};

@@ -7,8 +7,8 @@ use std::process::Command;
 use std::sync::LazyLock;
 
 use faultline_compiler::compile;
+use faultline_compiler::course_files::read_folder;
 use faultline_lesson::{Course, Lesson};
-use faultline_lessons::read_folder;
 
 /// The course, read from the lesson folders rather than from the page under test.
 pub static COURSE: LazyLock<Course> =

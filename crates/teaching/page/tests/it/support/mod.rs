@@ -42,8 +42,9 @@ pub const DIALS: &str = "#/06-quorums?step=dials";
 pub const ROUTING: &str = "#/03-balancing?step=overloaded";
 pub const EXERCISE: &str = "#/31-echo?step=empty";
 
-pub static FILES: LazyLock<Files> =
-    LazyLock::new(|| faultline_lessons::read_folder(&checkout().join("lessons")).unwrap());
+pub static FILES: LazyLock<Files> = LazyLock::new(|| {
+    faultline_compiler::course_files::read_folder(&checkout().join("lessons")).unwrap()
+});
 pub static COURSE: LazyLock<Course> = LazyLock::new(|| compile(&FILES).unwrap());
 
 fn checkout() -> PathBuf {

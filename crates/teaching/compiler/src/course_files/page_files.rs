@@ -25,12 +25,12 @@
 
 use std::collections::BTreeMap;
 
-use faultline_compiler::{Selection, as_shown, goals_of, incident_of, practice_of, sweeps_of};
 use faultline_lesson::test_runner::Specification;
 use faultline_lesson::{Course, Lesson, plain};
 use faultline_session::reader::search::Corpus;
 
-use crate::{Playgrounds, thumbnail};
+use crate::course_files::{Playgrounds, thumbnail};
+use crate::{Selection, as_shown, goals_of, incident_of, practice_of, sweeps_of};
 
 /// The contents of a site's `course` folder by name, for a course and the selection that it was
 /// compiled from.

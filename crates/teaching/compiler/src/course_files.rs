@@ -8,7 +8,7 @@
 //! use std::path::Path;
 //!
 //! use faultline_compiler::Selection;
-//! use faultline_lessons::{page_files, playgrounds, read_folder};
+//! use faultline_compiler::course_files::{page_files, playgrounds, read_folder};
 //!
 //! let sources = Selection::new(read_folder(Path::new("lessons"))?, Default::default());
 //! let course = sources.compile().expect("the lessons have no errors");
@@ -17,9 +17,6 @@
 //! }
 //! # Ok::<(), String>(())
 //! ```
-
-// The doctest above only runs natively, so a wasm32 test build compiles this crate as empty.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 #[doc(hidden)]
 pub mod disk;

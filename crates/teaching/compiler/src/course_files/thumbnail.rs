@@ -1,6 +1,5 @@
 //! A lesson's picture on the home page.
 
-use faultline_compiler::still;
 use faultline_lesson::parser::Files;
 use faultline_lesson::thumbnail::{FILE, Thumbnail};
 use faultline_lesson::{Course, Lesson};
@@ -8,6 +7,8 @@ use faultline_view::display::{DisplayList, Point, Size};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::svg::{self, Description};
 use faultline_view::theme::Theme;
+
+use crate::still;
 
 /// The size in pixels at which the picture is painted, before it is scaled down.
 const PAINT_SIZE: Size = Size {

@@ -1,4 +1,4 @@
-// The debugger's views and actions, as crates/python/debugger writes and reads them.
+// The debugger's views and actions, as crates/python/script/src/debugger writes and reads them.
 
 /** @typedef {{ at: number, entry: number | null }} Moment */
 /** @typedef {{ number: number, inProtocol: boolean }} Line */

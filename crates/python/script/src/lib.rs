@@ -50,6 +50,7 @@ mod compile;
 mod corrections;
 mod coverage;
 mod data;
+pub mod debugger;
 mod drive;
 mod engine;
 mod error;

@@ -4,8 +4,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_debugger::{Debugger, Moment, Subject, View};
 use faultline_run::{EngineReply, ProgramError, RecordingRequest};
+use faultline_script::debugger::{Debugger, Moment, Subject, View};
 use faultline_script::{Limits, Python};
 use faultline_systems::registry;
 use js_sys::{Date, Function};

@@ -4,9 +4,9 @@ mod calls;
 mod state;
 mod systems;
 
-use faultline_debugger::view::{CallView, Link, Row};
-use faultline_debugger::{Action, Debugger, Line, Moment, Subject, View};
 use faultline_run::recording::{RecordingPane, RecordingRequest};
+use faultline_script::debugger::view::{CallView, Link, Row};
+use faultline_script::debugger::{Action, Debugger, Line, Moment, Subject, View};
 use faultline_tapes::engine;
 
 const SECOND: u64 = 1_000_000_000;

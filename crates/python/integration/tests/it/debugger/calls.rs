@@ -1,6 +1,6 @@
 //! Navigating between calls in the debugger, and what it shows for the selected call.
 
-use faultline_debugger::{Action, Moment, Step};
+use faultline_script::debugger::{Action, Moment, Step};
 
 use super::{Learner, PING, SECOND, line};
 use crate::support::assert_says;

@@ -1,6 +1,6 @@
 //! The debugger's State tab, which shows a node's variables and timers.
 
-use faultline_debugger::{Action, Moment};
+use faultline_script::debugger::{Action, Moment};
 
 use super::{Learner, PING, SECOND, line};
 use crate::support::assert_says;

@@ -1,7 +1,7 @@
 //! The debugger in every kind of system that runs Python.
 
-use faultline_debugger::{Action, Step, Subject};
 use faultline_lesson::test_runner::Case;
+use faultline_script::debugger::{Action, Step, Subject};
 
 use super::Learner;
 use crate::shipped::course;
@@ -19,7 +19,8 @@ fn every_exercises_solution_can_be_stepped_through_in_the_order_of_time() {
         let mut last_moment = learner.act(Action::Number(1)).view.seek;
         for _ in 1..learner.view.count.min(5) {
             learner.act(Action::Call(Step::Next));
-            let at = |moment: Option<faultline_debugger::Moment>| moment.map(|moment| moment.at);
+            let at =
+                |moment: Option<faultline_script::debugger::Moment>| moment.map(|moment| moment.at);
             assert!(at(learner.view.seek) >= at(last_moment), "{}", lesson.slug);
             last_moment = learner.view.seek;
         }

@@ -1,6 +1,6 @@
 //! A failure quotes the values that it blames, and opens on the call that first went wrong.
 
-use faultline_debugger::{Action, Debugger, Moment, Subject, View};
+use faultline_script::debugger::{Action, Debugger, Moment, Subject, View};
 use faultline_tapes::engine;
 
 use super::Failed;

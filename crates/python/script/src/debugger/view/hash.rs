@@ -4,11 +4,11 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use faultline_script::trace::{EventKind, File};
 use serde::Serialize;
 
-use crate::passes::{self, Pass};
-use crate::{Debugger, Subject};
+use crate::debugger::passes::{self, Pass};
+use crate::debugger::{Debugger, Subject};
+use crate::trace::{EventKind, File};
 
 /// The hash at one point of its function.
 #[derive(Debug, Serialize)]

@@ -5,14 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use faultline_run::RecordingRequest;
 use faultline_runtime::code::Turn;
 use faultline_runtime::commands::Names;
-use faultline_script::Python;
-use faultline_script::trace::{
-    Call, EffectKind, EventKind, File, Focus, Origin, Place, RunTrace, State,
-};
 use faultline_sim::{Entry, Kind, MessageId};
 
-use crate::Moment;
-use crate::replay::{Replay, TurnContext};
+use crate::Python;
+use crate::debugger::Moment;
+use crate::debugger::replay::{Replay, TurnContext};
+use crate::trace::{Call, EffectKind, EventKind, File, Focus, Origin, Place, RunTrace, State};
 
 /// The run or hash function that is being debugged.
 #[derive(Clone, Debug)]

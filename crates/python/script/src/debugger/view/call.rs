@@ -1,15 +1,15 @@
 //! The selected call: what triggered it, what it changed and what it sent.
 
 use faultline_runtime::text::grouped;
-use faultline_script::trace::{EventKind, File, Origin, State};
 use faultline_sim::{Entry, Kind, MessageId};
 use serde::Serialize;
 
 use super::{LineView, Link, lines, words};
-use crate::filter::runs_program;
-use crate::history::History;
-use crate::replay::Delivery;
-use crate::{Debugger, Line, passes, values};
+use crate::debugger::filter::runs_program;
+use crate::debugger::history::History;
+use crate::debugger::replay::Delivery;
+use crate::debugger::{Debugger, Line, passes, values};
+use crate::trace::{EventKind, File, Origin, State};
 
 const CHANGES_MAX: usize = 20;
 const WAITS_MAX: usize = 4;

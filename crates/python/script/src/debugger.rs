@@ -4,7 +4,7 @@
 //! cluster, after which a [`Debugger`] answers every [`Action`] with a [`View`] at once. It runs in
 //! a worker, and the scripts in `static/debugger` draw its views.
 //!
-//! This crate is internal.
+//! This module is internal.
 
 mod action;
 mod debugger;

@@ -6,7 +6,7 @@ use faultline_runtime::text::{counted, shortened};
 use serde::Serialize;
 
 use super::{Link, call, lines, words};
-use crate::{Debugger, passes};
+use crate::debugger::{Debugger, passes};
 
 /// The number of calls that are listed on each side of the selected one.
 const CONTEXT_CALLS: usize = 40;

@@ -1,10 +1,10 @@
 //! The program's printed output around the cursor.
 
 use faultline_runtime::text::counted;
-use faultline_script::trace::Print;
 
 use super::{Link, Page};
-use crate::Debugger;
+use crate::debugger::Debugger;
+use crate::trace::Print;
 
 /// The number of printed lines that are shown before and after the selected call's own.
 const CONTEXT_LINES: usize = 100;

@@ -1,7 +1,8 @@
 //! The actions that the learner and the page can send to the debugger.
 
-use faultline_script::trace::{File, Place};
 use serde::{Deserialize, Serialize};
+
+use crate::trace::{File, Place};
 
 /// A position of the page's cursor.
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Eq, PartialOrd, Ord, Serialize)]

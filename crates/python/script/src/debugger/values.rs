@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_runtime::text::shortened;
-use faultline_script::trace::{Shape, Text, Value};
+
+use crate::trace::{Shape, Text, Value};
 
 /// The maximum length of each value in a description of a change.
 const CHANGE_CHARS: usize = 80;

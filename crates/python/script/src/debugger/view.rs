@@ -12,10 +12,10 @@ mod words;
 use std::collections::BTreeSet;
 
 use faultline_runtime::text::{counted, grouped};
-use faultline_script::trace::Place;
 use serde::Serialize;
 
-use crate::{Action, Debugger, Filter, Moment, Step};
+use crate::debugger::{Action, Debugger, Filter, Moment, Step};
+use crate::trace::Place;
 pub use call::{CallView, MessageView};
 pub use comparison::{ComparedRow, Comparison};
 pub use hash::HashRow;

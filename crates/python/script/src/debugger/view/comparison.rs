@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_runtime::text::grouped;
-use faultline_script::trace::{Shape, Value};
 use serde::Serialize;
 
 use super::state::PARTS_PER_PAGE;
 use super::{Link, words};
-use crate::{Action, Debugger, values};
+use crate::debugger::{Action, Debugger, values};
+use crate::trace::{Shape, Value};
 
 const CELL_CHARS: usize = 120;
 

@@ -3,12 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use faultline_script::Python;
-use faultline_script::trace::{Focus, Origin, Value};
 use faultline_sim::{MessageId, Time};
 
-use crate::history::History;
-use crate::{Action, Filter, Line, Moment, Step, Subject, View, passes};
+use crate::Python;
+use crate::debugger::history::History;
+use crate::debugger::{Action, Filter, Line, Moment, Step, Subject, View, passes};
+use crate::trace::{Focus, Origin, Value};
 
 /// A traced run, and the learner's selection in it.
 pub struct Debugger {

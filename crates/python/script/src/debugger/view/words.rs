@@ -1,11 +1,11 @@
 //! Formats times, calls, lines and messages as text for the views.
 
 use faultline_runtime::text::shortened;
-use faultline_script::trace::{Change, File, Origin, Place};
 use faultline_sim::{Entry, Kind};
 
 use super::Link;
-use crate::history::History;
+use crate::debugger::history::History;
+use crate::trace::{Change, File, Origin, Place};
 
 const FIELD_CHARS: usize = 2_000;
 

@@ -1,6 +1,6 @@
 //! A call's events, grouped by each time that a line ran.
 
-use faultline_script::trace::{Call, Event, EventKind, Place};
+use crate::trace::{Call, Event, EventKind, Place};
 
 /// One execution of a line.
 pub struct Pass<'a> {

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use faultline_runtime::text::{counted, shortened};
-use faultline_script::trace::{Call, EffectKind, EventKind, File, Place};
 use faultline_sim::Kind;
 use serde::Serialize;
 
 use super::{Link, words};
-use crate::history::History;
-use crate::passes::{self, Pass};
-use crate::replay::Delivery;
-use crate::{Action, Line};
+use crate::debugger::history::History;
+use crate::debugger::passes::{self, Pass};
+use crate::debugger::replay::Delivery;
+use crate::debugger::{Action, Line};
+use crate::trace::{Call, EffectKind, EventKind, File, Place};
 
 /// The most notes on one pass, since a comprehension can evaluate a condition for each of its
 /// items.

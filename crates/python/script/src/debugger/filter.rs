@@ -1,10 +1,10 @@
 //! Which calls the learner steps through.
 
-use faultline_script::trace::{Call, File, Origin};
 use serde::Serialize;
 
-use crate::Line;
-use crate::history::History;
+use crate::debugger::Line;
+use crate::debugger::history::History;
+use crate::trace::{Call, File, Origin};
 
 /// The conditions that a call must meet.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]

@@ -11,7 +11,7 @@ use faultline_runtime::{Lab, NodeReport, SystemInfo};
 use faultline_sim::{DropReason, Entry, Fault, Kind, MessageId, Time};
 use faultline_view::Label;
 
-use crate::Moment;
+use crate::debugger::Moment;
 
 /// A run that is replayed from its tape, without the engine.
 #[derive(Default)]

@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use faultline_runtime::text::{counted, grouped};
 use faultline_runtime::{NodeReport, TimerReport};
-use faultline_script::trace::{Change, Shape, State, Text, Value};
 use faultline_view::NodeStatus;
 use serde::Serialize;
 
 use super::{Link, call, words};
-use crate::{Action, Debugger, values};
+use crate::debugger::{Action, Debugger, values};
+use crate::trace::{Change, Shape, State, Text, Value};
 
 /// How many more parts of a value each click reveals.
 pub const PARTS_PER_PAGE: usize = 200;

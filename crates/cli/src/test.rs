@@ -16,8 +16,8 @@ mod watcher;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
+use faultline_nodes::report::Report;
 use faultline_nodes::{Outcome, Recording, Summary, Validity};
-use faultline_report::Report;
 use faultline_systems::text::capitalised;
 
 pub use args::{Args, NAME, repair_dashes};

@@ -44,9 +44,9 @@ const PROGRAMS: &str = "--bin app --bin assembler";
 const MODULES: &str = "--lib";
 
 /// The folder of the node tester's report scripts.
-pub const REPORT_SCRIPTS: &str = "crates/tester/report/src/script";
+pub const REPORT_SCRIPTS: &str = "crates/tester/nodes/src/report/script";
 /// The style sheet of its report.
-pub const REPORT_STYLE: &str = "crates/tester/report/src/page/style.css";
+pub const REPORT_STYLE: &str = "crates/tester/nodes/src/report/page/style.css";
 
 /// A folder that a web server can serve, and how its programs are compiled.
 pub struct Site<'a> {

@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 
 use chrono::Local;
 use faultline_nodes::Outcome;
-use faultline_report::Report;
+use faultline_nodes::report::Report;
 
 use super::plan::param;
 use super::{Plan, Stop, summary};

@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use console::style;
+use faultline_nodes::report::Report;
 use faultline_nodes::{Outcome, Status, Summary, Validity, quantile};
-use faultline_report::Report;
 use faultline_sim::Span;
 use faultline_systems::text::{grouped, listed, pluralise};
 

@@ -1,7 +1,7 @@
 //! Running a module, shrinking its failure and writing the report.
 
+use faultline_nodes::report::Report;
 use faultline_nodes::{Error, Outcome, Recording, Test, shrink};
-use faultline_report::Report;
 use faultline_wasi::Module;
 use js_sys::{Function, Uint8Array};
 use serde::Deserialize;

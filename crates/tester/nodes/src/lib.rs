@@ -19,6 +19,7 @@ mod mistake;
 mod nemesis;
 mod outcome;
 mod recording;
+pub mod report;
 mod shrink;
 mod test;
 

@@ -5,6 +5,7 @@ mod common;
 mod faults;
 mod mistakes;
 mod recording;
+mod report;
 mod sentences;
 mod startup;
 mod strictness;

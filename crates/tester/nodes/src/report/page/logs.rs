@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use faultline_nodes::{Fate, LogLine};
 use faultline_runtime::text::counted;
 use serde::Serialize;
 
-use crate::Report;
+use crate::report::Report;
+use crate::{Fate, LogLine};
 
 /// How many lines are kept from the starts and ends of the logs, over all nodes.
 const END_LINES_MAX: usize = 2_000;

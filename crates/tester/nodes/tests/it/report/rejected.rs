@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use faultline_nodes::report::Report;
 use faultline_nodes::{Context, Outcome, Validity};
-use faultline_report::Report;
 use serde_json::{Value, json};
 
-use crate::common::{data, headline, outcome, shown_messages, test};
+use crate::report::common::{data, headline, outcome, shown_messages, test};
 
 fn error(code: u8) -> Value {
     json!({ "type": "error", "code": code })

@@ -2,10 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use faultline_nodes::{Fate, Message, Nemesis, Outcome, Request, Role};
 use faultline_sim::{NodeId, Time};
 
-use crate::body::Body;
+use crate::report::body::Body;
+use crate::{Fate, Message, Nemesis, Outcome, Request, Role};
 
 pub fn all(outcome: &Outcome) -> impl DoubleEndedIterator<Item = (usize, &Message)> {
     outcome.messages.iter().enumerate()

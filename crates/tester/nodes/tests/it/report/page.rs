@@ -2,12 +2,12 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use faultline_nodes::report::Report;
 use faultline_nodes::{EventKind, Mistake, MistakeKind, Outcome};
-use faultline_report::Report;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use crate::common::{between, data, headline, outcome, test};
+use crate::report::common::{between, data, headline, outcome, test};
 
 const MARKUP: &str = "</script><img src=x><!--";
 

@@ -1,13 +1,13 @@
 //! Following one value of a set from node to node, to see where it was lost.
 
-use faultline_nodes::{Fate, Finding, Message, Outcome, Request, Status};
 use faultline_runtime::text::{counted, shortened};
 use faultline_sim::{DropReason, NodeId, Time};
 
 use super::carriers::{self, added, returned};
 use super::journal::{self, arrival, is_dropped};
 use super::{Holder, Story, final_reads, rejected};
-use crate::body::Body;
+use crate::report::body::Body;
+use crate::{Fate, Finding, Message, Outcome, Request, Status};
 
 /// With more nodes than this, the diagram follows the value towards one node only.
 const SHOWN_NODES_MAX: usize = 5;

@@ -1,7 +1,7 @@
 //! Running nodes, and reading their reports.
 
+use faultline_nodes::report::Report;
 use faultline_nodes::{Context, InProcess, Outcome, Test, run};
-use faultline_report::Report;
 use serde_json::Value;
 
 /// A short test on n1 to n3, with settings such as "workload=echo" and faults at milliseconds.

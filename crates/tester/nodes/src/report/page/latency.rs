@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use faultline_nodes::{Nemesis, Request, Status, quantile};
 use faultline_runtime::text::{grouped, shortened};
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line, Stretch};
@@ -10,8 +9,9 @@ use faultline_view::display::Size;
 use faultline_view::theme::Theme;
 
 use super::figures;
-use crate::Report;
-use crate::words::duration;
+use crate::report::Report;
+use crate::report::words::duration;
+use crate::{Nemesis, Request, Status, quantile};
 
 /// With more requests than this, the chart keeps one dot in each cell of a grid.
 const DOTS_MAX: usize = 1_500;

@@ -1,6 +1,6 @@
 //! The outcome of a test as one sentence, and as a self-contained page.
 //!
-//! This crate decides what happened and which messages show it. The page's script only lays those
+//! This module decides what happened and which messages show it. The page's script only lays those
 //! messages out for the reader's screen.
 
 mod body;
@@ -8,8 +8,9 @@ mod page;
 mod story;
 mod words;
 
-use faultline_nodes::{Outcome, Summary};
 use faultline_sim::Time;
+
+use crate::{Outcome, Summary};
 
 use story::Story;
 
@@ -59,7 +60,7 @@ impl<'a> Report<'a> {
         self
     }
 
-    /// Says that the run was [shrunk](faultline_nodes::Shrunk).
+    /// Says that the run was [shrunk](crate::Shrunk).
     #[must_use]
     pub fn shrunk(mut self, faults_before: usize, is_minimal: bool) -> Self {
         self.shrunk = Some((faults_before, is_minimal));

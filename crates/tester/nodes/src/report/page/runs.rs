@@ -1,12 +1,12 @@
 //! The tab that lists every run of the test.
 
-use faultline_nodes::{Summary, Validity};
 use faultline_runtime::text::{grouped, shortened};
 use faultline_view::chart::number;
 
 use super::{figures, prose, table};
-use crate::Report;
-use crate::words::{duration, verdict};
+use crate::report::Report;
+use crate::report::words::{duration, verdict};
+use crate::{Summary, Validity};
 
 const ROWS_MAX: usize = 200;
 

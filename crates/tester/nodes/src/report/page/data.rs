@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use faultline_nodes::{Fate, Role};
 use faultline_runtime::text::shortened;
 use faultline_sim::{DropReason, Time};
 use faultline_view::svg::escaped;
@@ -13,8 +12,9 @@ use serde::{Serialize, Serializer};
 use super::faults::{self, Fault};
 use super::layout::{Layout, Selection};
 use super::logs::{self, Line};
-use crate::body::Body;
-use crate::{Report, words};
+use crate::report::body::Body;
+use crate::report::{Report, words};
+use crate::{Fate, Role};
 
 /// How many consecutive messages are kept besides those of the story.
 const NEARBY_MAX: usize = 300;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use faultline_nodes::Outcome;
-use faultline_report::Report;
+use faultline_nodes::report::Report;
 use serde_json::{Value, json};
 
-use crate::common::{data, headline, outcome, shown_messages, test};
+use crate::report::common::{data, headline, outcome, shown_messages, test};
 
 fn counting_ids(settings: &str, faults: &[(u64, &str)]) -> Outcome {
     let test = test(&format!("workload=unique-ids {settings}"), faults);

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::ptr;
 
-use faultline_nodes::{Outcome, Request, Role, Status};
 use faultline_sim::NodeId;
 
 use super::{Story, journal};
-use crate::body::Body;
+use crate::report::body::Body;
+use crate::{Outcome, Request, Role, Status};
 
 /// The value of a key that does not exist, which no JSON value can be mistaken for.
 const ABSENT: &str = "";

@@ -11,9 +11,10 @@ mod total;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_nodes::{Finding, Message, Mistake, MistakeKind, Outcome, Request, Status};
 use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Time};
+
+use crate::{Finding, Message, Mistake, MistakeKind, Outcome, Request, Status};
 
 /// The explanation of a run. Messages are identified by their indices in the outcome.
 #[derive(Default)]

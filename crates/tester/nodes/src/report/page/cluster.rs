@@ -3,14 +3,14 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use faultline_nodes::{Fate, Outcome, quantile};
 use faultline_runtime::text::{grouped, shortened};
 use faultline_sim::NodeId;
 use faultline_view::chart::number;
 use faultline_view::svg::escaped;
 
 use super::{figures, table};
-use crate::words::duration;
+use crate::report::words::duration;
+use crate::{Fate, Outcome, quantile};
 
 const KINDS_MAX: usize = 12;
 

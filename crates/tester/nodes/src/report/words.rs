@@ -1,8 +1,9 @@
 //! Formatting durations, verdicts and messages as text.
 
-use faultline_nodes::{Fate, Message, Outcome, Validity};
 use faultline_sim::{DropReason, Span};
 use faultline_view::chart::number;
+
+use crate::{Fate, Message, Outcome, Validity};
 
 pub fn duration(span: Option<Span>) -> String {
     match span.map(Span::as_millis_f64) {

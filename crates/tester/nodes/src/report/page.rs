@@ -10,13 +10,13 @@ mod runs;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use faultline_nodes::Validity;
 use faultline_runtime::text::{counted, shortened};
 use faultline_view::svg::escaped;
 use sha2::{Digest, Sha256};
 
-use crate::Report;
-use crate::words::verdict;
+use crate::Validity;
+use crate::report::Report;
+use crate::report::words::verdict;
 
 // These are separate files so that the site, which forbids inline styles and scripts, can serve
 // them too.
@@ -25,8 +25,8 @@ const STYLE: &str = include_str!("page/style.css");
 /// The script's modules, each after those that it imports. They import `static/shared` by its path
 /// on the site, where they are in `test/report`; `rootDirs` in `tsconfig.json` resolves that here.
 const MODULES: [&str; 10] = [
-    include_str!("../../../../static/shared/dom.js"),
-    include_str!("../../../../static/shared/words.js"),
+    include_str!("../../../../../static/shared/dom.js"),
+    include_str!("../../../../../static/shared/words.js"),
     include_str!("script/data.js"),
     include_str!("script/controls.js"),
     include_str!("script/layout.js"),

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use faultline_nodes::report::Report;
 use faultline_nodes::{Context, EventKind, Outcome};
-use faultline_report::Report;
 use serde_json::{Value, json};
 
-use crate::common::{headline, outcome, shown_messages, test};
+use crate::report::common::{headline, outcome, shown_messages, test};
 
 const PARTITION: &[(u64, &str)] = &[(2_000, "partition n1"), (4_000, "heal")];
 

@@ -4,11 +4,11 @@
 //! A run mixes microseconds with seconds. So, unlike the lessons' diagram, this one spaces events by
 //! their order, and marks long idle stretches as folds.
 
-use faultline_nodes::{Nemesis, Role};
 use serde::Serialize;
 
 use super::data::{Data, Ending, Message};
 use super::faults::Fault;
+use crate::{Nemesis, Role};
 
 /// The shortest idle stretch that is folded.
 const IDLE_MIN_NS: u64 = 20_000_000;

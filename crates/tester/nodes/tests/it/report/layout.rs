@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use faultline_report::Report;
+use faultline_nodes::report::Report;
 use serde_json::{Value, json};
 
-use crate::common::{data, outcome, test};
+use crate::report::common::{data, outcome, test};
 
 /// The data of a broadcast that gossips each value once, and so loses some.
 fn broadcast(faults: &[(u64, &str)]) -> Value {

@@ -1,12 +1,12 @@
 //! The faults of a run, as a list and for the diagram.
 
-use faultline_nodes::{Episode, Fate, Message, Nemesis, Outcome, Validity};
 use faultline_runtime::text::counted;
 use faultline_sim::{DropReason, Time};
 use faultline_view::svg::escaped;
 use serde::Serialize;
 
-use crate::Report;
+use crate::report::Report;
+use crate::{Episode, Fate, Message, Nemesis, Outcome, Validity};
 
 #[derive(Serialize)]
 pub struct Fault {

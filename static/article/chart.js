@@ -1,4 +1,4 @@
-// The slider beneath a sweep's chart. crates/website/article/src/page/chart.rs has drawn every stop.
+// The slider beneath a sweep's chart. crates/website/assembler/src/article/page/chart.rs has drawn every stop.
 
 import { find, narrow, place } from "./dom.js";
 

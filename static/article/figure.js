@@ -1,4 +1,4 @@
-// A figure's player and slider. crates/website/article/src/page/figure.rs writes the elements.
+// A figure's player and slider. crates/website/assembler/src/article/page/figure.rs writes the elements.
 
 import { find, narrow, place, savesData } from "./dom.js";
 import { frame } from "./simulator.js";

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_article::{Article, Edition, Solutions};
+use faultline_assembler::article::{Article, Edition, Solutions};
 
 use crate::course::{LessonsFolder, lesson_named, locate};
 use crate::failure::{Failure, one_line, say};

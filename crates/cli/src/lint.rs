@@ -66,7 +66,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         |slug: &str| !selection.is_included(slug) && !unchanged.iter().any(|same| same == slug);
     let mut diagnostics = selection.lint(&should_play, Some(&Engine));
     diagnostics.extend(broker_diagnostic(&selection));
-    diagnostics.extend(faultline_article::lint(&selection));
+    diagnostics.extend(faultline_assembler::article::lint(&selection));
     let located = diagnostics
         .iter()
         .map(|diagnostic| locate(Some(folder), &selection, diagnostic));

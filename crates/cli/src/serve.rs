@@ -193,7 +193,7 @@ impl Preview {
             !selection.is_included(slug) && now.ne(before)
         };
         let mut diagnostics = selection.lint(&is_edited, Some(&faultline_tapes::engine()));
-        diagnostics.extend(faultline_article::lint(selection));
+        diagnostics.extend(faultline_assembler::article::lint(selection));
         if diagnostics.is_empty() {
             last_clean.clone_from(selection);
         }

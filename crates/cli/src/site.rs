@@ -95,7 +95,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     for warning in assembly.warnings().iter().chain(&failures) {
         say(&one_line(&format!("warning: {warning}")));
     }
-    for mistake in faultline_article::lint(&selection) {
+    for mistake in faultline_assembler::article::lint(&selection) {
         say(&one_line(&format!(
             "warning: {}",
             builder.locate(&selection, &mistake)

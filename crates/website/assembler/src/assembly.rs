@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
-use faultline_article::Edition;
 use faultline_compiler::course_files::{Playgrounds, page_files, playgrounds};
 use faultline_compiler::{Selection, edits_of, wants_no_solutions};
 use faultline_lesson::{Course, Lesson};
 use faultline_run::{RunError, Runner};
 use faultline_saved_work::edits::Edits;
 use faultline_systems::text::listed;
+
+use crate::article::Edition;
 #[cfg(not(target_arch = "wasm32"))]
 use rayon::prelude::*;
 

@@ -8,6 +8,7 @@
 //! Python is reached only through [`Engine`](faultline_run::Engine), so the same code runs in
 //! `faultline serve` and `faultline site`, and as WebAssembly for `cargo xtask serve`.
 
+pub mod article;
 mod assembly;
 mod cache;
 pub mod checkout;

@@ -1,10 +1,10 @@
 //! Makes tapes, stills and articles, unless they are in the cache.
 
-use faultline_article::{Article, Edition, Solutions, sources_of};
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::Files;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
 
+use crate::article::{Article, Edition, Solutions, sources_of};
 use crate::cache::{self, Cache};
 use crate::opening::Opening;
 use crate::solutions::Originals;

@@ -33,7 +33,7 @@ pub const GLOSSARY_FILE: &str = "glossary.toml";
 pub const EDITS_FOLDER: &str = "edits";
 /// The files that every lesson's folder must have.
 const LESSON_FILES: [&str; 2] = ["lesson.toml", "lesson.md"];
-/// The file that shapes a lesson's article, which `faultline-article` reads.
+/// The file that shapes a lesson's article, which `faultline_assembler::article` reads.
 pub(crate) const ARTICLE: &str = "article.toml";
 /// The file with a lesson's goals.
 pub const GOALS: &str = "goals.toml";

@@ -28,7 +28,7 @@ impl Palette {
             let index = self.index_of(piece.map(|rest| format!("#{}", &rest[..6])));
             svg += &format!("=\"var(--c{index}){}", &piece[0][6..]);
         }
-        faultline_article::compact_svg(&svg)
+        crate::article::compact_svg(&svg)
     }
 
     fn index_of(&mut self, colour: [String; 3]) -> usize {

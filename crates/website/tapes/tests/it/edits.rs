@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use faultline_article::{Article, Solutions};
+use faultline_assembler::article::{Article, Solutions};
 use faultline_assembler::{Assembly, Cache};
 use faultline_compiler::Selection;
 use faultline_compiler::course_files::disk::FileSystem;

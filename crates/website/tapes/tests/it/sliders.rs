@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use faultline_article::{Article, Edition, Solutions};
+use faultline_assembler::article::{Article, Edition, Solutions};
 use faultline_compiler::compile;
 use faultline_compiler::course_files::read_folder;
 use faultline_compiler::screens::views;

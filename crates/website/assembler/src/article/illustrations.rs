@@ -7,8 +7,8 @@ use faultline_lesson::parser::Files;
 use faultline_lesson::{Inline, Lesson, Step};
 use serde::{Deserialize, Serialize};
 
-use crate::parts::{Part, Still};
-use crate::{Article, Solutions};
+use crate::article::parts::{Part, Still};
+use crate::article::{Article, Solutions};
 
 /// The result of illustrating one part.
 #[derive(Deserialize, Serialize)]

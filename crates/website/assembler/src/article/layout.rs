@@ -6,7 +6,7 @@ use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
 use faultline_view::{View, legibility};
 
-use crate::plan::HEIGHTS;
+use crate::article::plan::HEIGHTS;
 
 /// The usual height of a picture, in pixels.
 const DEFAULT_HEIGHT: f32 = 340.0;

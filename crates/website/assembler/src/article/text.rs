@@ -2,8 +2,8 @@
 
 use faultline_lesson::{Block, Inline, plain};
 
-use crate::Article;
-use crate::parts::{Part, Scene};
+use crate::article::Article;
+use crate::article::parts::{Part, Scene};
 
 impl Article {
     /// The article's text from the title to the further reading. Each figure, listing, question or

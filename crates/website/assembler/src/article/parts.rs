@@ -8,8 +8,8 @@ use faultline_session::reader::figure::Figure;
 use faultline_view::display::Size;
 use serde::{Deserialize, Serialize};
 
-use crate::plan::StepPlan;
-use crate::slider::Slider;
+use crate::article::plan::StepPlan;
+use crate::article::slider::Slider;
 
 #[derive(Clone)]
 pub enum Part {

@@ -7,8 +7,8 @@ use faultline_view::svg::escaped;
 use serde_json::json;
 
 use super::{ROOT, paths, prose};
-use crate::parts::{Playback, Scene};
-use crate::slider::Slider;
+use crate::article::parts::{Playback, Scene};
+use crate::article::slider::Slider;
 
 /// The number of steps on the player's time slider.
 const SLIDER_STEPS: f64 = 200.0;

@@ -12,11 +12,11 @@ use faultline_run::Run;
 use faultline_systems::text::capitalised;
 use faultline_view::arrangement::Shown;
 
-use crate::parts::{Listing, Part, Prediction, Scene, Sweep, Task};
-use crate::plan::{Plan, Shows, Source, StepPlan, outcome_template};
-use crate::slider::Slider;
-use crate::wording::Wording;
-use crate::{Article, Solutions, listing, sentences, tense};
+use crate::article::parts::{Listing, Part, Prediction, Scene, Sweep, Task};
+use crate::article::plan::{Plan, Shows, Source, StepPlan, outcome_template};
+use crate::article::slider::Slider;
+use crate::article::wording::Wording;
+use crate::article::{Article, Solutions, listing, sentences, tense};
 
 /// Unless the author says where sections begin, each has at least this many steps.
 const MIN_STEPS_PER_SECTION: usize = 3;

@@ -18,12 +18,12 @@ use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
 use faultline_view::mechanism::CONTROLS;
 
-use crate::layout::{fit, needs_title};
-use crate::parts::{Part, Playback, Scene, Still, Task};
-use crate::plan::Shows;
-use crate::slider::Slider;
-use crate::wording::Wording;
-use crate::{Article, Solutions, page};
+use crate::article::layout::{fit, needs_title};
+use crate::article::parts::{Part, Playback, Scene, Still, Task};
+use crate::article::plan::Shows;
+use crate::article::slider::Slider;
+use crate::article::wording::Wording;
+use crate::article::{Article, Solutions, page};
 
 /// The most events that may be simulated to reach the time that a figure shows. A lesson's step has
 /// the same limit.

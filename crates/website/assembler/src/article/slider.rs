@@ -11,7 +11,7 @@ use faultline_systems::{ParamKind, ParamSpec, Value};
 use faultline_view::chart::number;
 use serde::{Deserialize, Serialize};
 
-use crate::plan::StepPlan;
+use crate::article::plan::StepPlan;
 
 /// How many controls are tried for a figure whose author names none. Each costs a run.
 const MAX_CANDIDATES: usize = 3;

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use faultline_article::{Article, Edition, Solutions};
+use faultline_assembler::article::{Article, Edition, Solutions};
 use faultline_compiler::compile;
 use faultline_compiler::screens::views;
 use faultline_lesson::parser::Files;

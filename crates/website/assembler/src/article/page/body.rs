@@ -5,8 +5,8 @@ use faultline_session::sharing::Address;
 use faultline_view::svg::escaped;
 
 use super::{ROOT, figure, prose};
-use crate::parts::{Listing, Part, Prediction, Task};
-use crate::{Article, listing};
+use crate::article::parts::{Listing, Part, Prediction, Task};
+use crate::article::{Article, listing};
 
 /// A question's options are stacked vertically if they have more characters than this in total.
 const MAX_ONE_ROW_CHARS: usize = 64;

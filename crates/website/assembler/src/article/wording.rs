@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use faultline_lesson::{Block, Inline, plain};
 
-use crate::plan::{Plan, Text};
-use crate::{directions, sentences};
+use crate::article::plan::{Plan, Text};
+use crate::article::{directions, sentences};
 
 /// An author's changes of wording, and the results of applying them.
 #[derive(Clone, Default)]

@@ -16,8 +16,8 @@ pub(crate) use chart::chart;
 pub(crate) use figure::picture;
 pub use paths::compact as compact_svg;
 
-use crate::Article;
-use crate::parts::Part;
+use crate::article::Article;
+use crate::article::parts::Part;
 
 /// The relative path from an article to the site's root.
 const ROOT: &str = "../../";

@@ -3,9 +3,9 @@
 use faultline_lesson::Lesson;
 
 use super::{body, prose};
-use crate::compose::without_turn;
-use crate::parts::Prediction;
-use crate::{Article, sentences};
+use crate::article::compose::without_turn;
+use crate::article::parts::Prediction;
+use crate::article::{Article, sentences};
 
 pub fn html(article: &Article) -> String {
     let lesson = &article.lesson;

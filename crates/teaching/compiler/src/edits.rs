@@ -87,14 +87,8 @@ impl Selection {
     /// edits to it.
     #[doc(hidden)]
     pub fn original(&self, lesson: &Lesson) -> Option<Original> {
-        #[cfg(feature = "python")]
         let goals = crate::goals_of(&self.files, lesson);
-        #[cfg(feature = "python")]
         let incident = crate::incident_of(&self.files, lesson);
-        #[cfg(not(feature = "python"))]
-        let goals = Vec::new();
-        #[cfg(not(feature = "python"))]
-        let incident = None;
         let material = Material {
             lesson: lesson.clone(),
             goals,

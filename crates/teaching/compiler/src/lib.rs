@@ -9,9 +9,6 @@
 //! Because lint plays every lesson, a change to a system cannot silently falsify the numbers in its
 //! prose. From format 5, lint also paints each step, and checks that the picture shows what the
 //! text names.
-//!
-//! Goals, practice problems, incidents, sliders and protocols need the feature `python`, and are
-//! left out without it.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]
@@ -22,29 +19,24 @@ pub mod course_files;
 mod deeper;
 mod designs;
 mod draft;
-#[cfg(feature = "python")]
 mod draw;
 mod edits;
 mod figures;
 mod glossary;
-#[cfg(feature = "python")]
 mod goals;
 mod lead_in;
 mod mentions;
 pub mod migrate;
-#[cfg(feature = "python")]
 mod outline;
 mod painted;
 mod paths;
 mod play;
-#[cfg(feature = "python")]
 mod practice;
 mod protocol;
 mod questions;
 mod scene;
 pub mod screens;
 mod selection;
-#[cfg(feature = "python")]
 mod sliders;
 mod still;
 pub mod stops;
@@ -65,17 +57,14 @@ use protocol::Checks;
 
 pub use course_file::{broker_of, title_problem, wants_no_solutions};
 pub use edits::{Applied, edits_of};
-#[cfg(feature = "python")]
 pub use goals::{
     brief::{AnswerKey, Trick, answer_keys_of, briefs_about, solution_in_words},
     goals_of,
     incident::{incident_of, incidents_about},
 };
-#[cfg(feature = "python")]
 pub use practice::practice_of;
 pub use scene::Scene;
 pub use selection::Selection;
-#[cfg(feature = "python")]
 pub use sliders::{as_shown, offered_slider, sentences_at_stops};
 pub use still::still;
 pub use sweeps::sweeps_of;
@@ -175,7 +164,6 @@ fn lint_lessons(
                 watch(scene);
             };
             play::play(&course, draft, &charts, engine, watch, &mut diagnostics);
-            #[cfg(feature = "python")]
             goals::prove(
                 &selection.files,
                 &course,
@@ -183,9 +171,7 @@ fn lint_lessons(
                 engine,
                 &mut diagnostics,
             );
-            #[cfg(feature = "python")]
             practice::prove(&selection.files, &draft.lesson, &mut diagnostics);
-            #[cfg(feature = "python")]
             sliders::check(&course, draft, &step_runs, engine, &mut diagnostics);
             if let Some(runner) = engine.and_then(Engine::runner) {
                 for suite in draft.lesson.suites.iter() {
@@ -252,7 +238,6 @@ fn read<'a>(
         rules::check_manifest(&manifest, &tracks, &liveness, &folder.toml, diagnostics);
         rules::check_alone(&manifest, folder, diagnostics);
         rules::check_code(&manifest, folder, diagnostics);
-        #[cfg(feature = "python")]
         sliders::check_templates(&manifest, &folder.toml, diagnostics);
         rules::check_steps_match(&manifest, &folder.toml, &prose, &folder.md, diagnostics);
         let mut lesson = folder::assemble(folder, &manifest, prose);
@@ -277,18 +262,12 @@ fn read<'a>(
             lesson.code.get_or_insert_default();
         }
         lesson.suites = suites::read(folder, &lesson, diagnostics).into();
-        #[cfg(feature = "python")]
         let goals = goals::add_to(files, &mut lesson, diagnostics);
-        #[cfg(not(feature = "python"))]
-        let goals = Vec::new();
-        #[cfg(feature = "python")]
         {
             lesson.diagnosis =
                 goals::incident::diagnosis_step(selection, &lesson, &goals, diagnostics);
         }
-        #[cfg(feature = "python")]
         goals::brief::check(selection, &lesson, diagnostics);
-        #[cfg(feature = "python")]
         practice::check(files, &lesson, diagnostics);
         let (questions, main_questions) = questions::read(files, folder.slug, diagnostics);
         let has_deeper_questions = main_questions < questions.len();
@@ -297,7 +276,6 @@ fn read<'a>(
             part.questions = main_questions;
         }
         sweeps::mark_steps(files, &mut lesson, diagnostics);
-        #[cfg(feature = "python")]
         sliders::assign(files, &manifest, &goals, &mut lesson);
         glossary.link(&mut lesson);
         selection.unlink_omitted(&mut lesson);

@@ -57,16 +57,9 @@ fn name_problem(name: &str, taken: &[String]) -> Option<String> {
     is_taken.then(|| format!("the name {name} is taken; with a {FILE}, system names a new system"))
 }
 
-#[cfg(feature = "python")]
 fn read(name: &str, source: &Source, diagnostics: &mut Diagnostics) -> Option<Protocol> {
     let read = faultline_declarations::read(name, source.text);
     (read.map_err(|problem| diagnostics.add(source, problem.span, problem.message))).ok()
-}
-
-#[cfg(not(feature = "python"))]
-fn read(_: &str, source: &Source, diagnostics: &mut Diagnostics) -> Option<Protocol> {
-    diagnostics.add_file(source.path, "only the command line can compile a protocol");
-    None
 }
 
 /// The names of a protocol's `@eventually` and `@checker` functions. They are read from its source,
@@ -78,18 +71,12 @@ pub(crate) struct Checks {
 }
 
 impl Checks {
-    #[cfg(feature = "python")]
     pub fn of(system: &SystemInfo) -> Self {
         let checks = faultline_declarations::checks(system.source()).unwrap_or_default();
         Self {
             liveness: checks.liveness,
             checkers: checks.checkers,
         }
-    }
-
-    #[cfg(not(feature = "python"))]
-    pub fn of(_: &SystemInfo) -> Self {
-        Self::default()
     }
 }
 

@@ -1,4 +1,5 @@
-//! Checks a recorded history for linearizability, or for isolation anomalies.
+//! Checkers of recorded histories: [`linearizability`] for operations on single keys, and
+//! [`isolation`] for transactions.
 
 // The tests only run natively, so a wasm32 test build compiles this crate as empty.
 #![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]

@@ -1,5 +1,4 @@
-//! The system that runs a design from the studio.
-//! This crate is internal, and may change in any release.
+//! The studio: a [`design`] as plain data, and the system that runs it.
 //!
 //! Each [`Machine`] is a process that behaves as its part does, and reports each [`event`]. From
 //! those, the meters measure the load and the audit checks the data; neither affects the run.

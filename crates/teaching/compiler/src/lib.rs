@@ -3,15 +3,15 @@
 //! A lesson is a folder `NN-slug` with `lesson.toml` (everything a machine acts on) and
 //! `lesson.md` (everything a person reads); `course.toml` beside the folders names the tracks,
 //! and `glossary.toml` defines the terms.
-//! The caller reads the files and hands them over as a map from path to text, so that this crate
-//! needs no file system.
+//! [`course_files`] reads the files into a map from path to text, so that nothing else here needs a file
+//! system.
 //!
 //! Because lint plays every lesson, a change to a system cannot silently falsify the numbers in its
 //! prose. From format 5, lint also paints each step, and checks that the picture shows what the
 //! text names.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
-#![cfg(not(all(target_arch = "wasm32", test)))]
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod captions;
 mod course_file;

@@ -8,9 +8,11 @@
 //!
 //! The topics are in `topics`, with their [questions](Question) and the tests of their first
 //! experiments. The home page's tour has a [`demo`] of each key topic.
+//!
+//! [`sweeps`] makes many runs at once, over seeds or a parameter.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
-#![cfg(not(all(target_arch = "wasm32", test)))]
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod advice;
 mod cause;

@@ -3,6 +3,18 @@
 //! A [`Plan`] says what to vary, and [`Curves`] lists its runs, takes their results and presents
 //! them. The command line, the page's workers and lint perform the runs in their own ways, but all
 //! summarise them with the same code, and so arrive at the same figures. See `docs/cli.md`.
+//!
+//! ```
+//! use faultline_experiments::sweeps::{Curves, Plan};
+//! use faultline_run::Run;
+//!
+//! let system = faultline_systems::find("sharding").unwrap();
+//! let run = Run { at: 2_000_000_000, ..Run::of_system("sharding", 1) };
+//! let plan = Plan::new(system, run, ("virtual_nodes", "1,200"), "load_max_over_mean")?;
+//! let curves = Curves::compute(plan, None)?;
+//! assert!(curves.point(0, 1).unwrap().mean < curves.point(0, 0).unwrap().mean);
+//! # Ok::<(), faultline_experiments::sweeps::SweepError>(())
+//! ```
 
 mod curves;
 mod early_ends;

@@ -1,6 +1,10 @@
-//! A course as plain data: its lessons with their steps, prose, checks, puzzles and test suites.
+//! A lesson: its data, its files, and the judges of its goals and exercises.
 //!
-//! `faultline-compiler` makes it from lesson folders, and the page reads it as it is.
+//! - The crate's root has the plain data, from [`Course`] down to [`Step`], which
+//!   `faultline-compiler` makes and the page reads as it is.
+//! - [`parser`] reads a lesson's `lesson.toml` and `lesson.md`.
+//! - [`goals`] judges a run against a goal.
+//! - [`test_runner`] runs an exercise's [`suite`] on a learner's program.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

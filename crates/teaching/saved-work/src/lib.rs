@@ -10,6 +10,7 @@
 //! - [`backup`]: everything in one file.
 //! - [`recovery`]: values that could not be read.
 //! - [`site`]: keeping apart the work on several sites of one host.
+//! - [`edits`]: an instructor's changes to a lesson.
 //!
 //! `docs/formats.md` describes the keys and their formats.
 

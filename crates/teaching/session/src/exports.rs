@@ -5,6 +5,23 @@
 //! An [`Export`] is written incrementally, so that a page does not freeze during a long run. It has
 //! its own copy of the run, so the user may change the original meanwhile. It covers the run up to
 //! the cursor, or else the period of an experiment's [`Results`].
+//!
+//! ```
+//! use faultline_lesson::Course;
+//! use faultline_run::Run;
+//! use faultline_session::Session;
+//! use faultline_session::exports::{Export, Format};
+//!
+//! let run = Run { at: 2_000_000_000, ..Run::of_system("sharding", 1) };
+//! let session = Session::open(&Course::default(), run)?;
+//! let mut export = Export::new(&session, 0, Format::JsonLines)?;
+//! let mut file = String::new();
+//! while !export.step(1_000, &mut file)?.done {
+//!     // Here a page lets the browser draw, and shows the progress.
+//! }
+//! assert!(file.starts_with("{\"id\":1,"));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
 mod csv;
 mod history;

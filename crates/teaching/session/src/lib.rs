@@ -1,11 +1,32 @@
 //! An open run with its cursor, as both the page and the command line hold it.
 //!
-//! A session is one run in one or more panes. The panes have the same seed and one cursor; they
+//! A [`Session`] is one run in one or more panes. The panes have the same seed and one cursor; they
 //! differ in a few parameters or commands, so that two ways of doing something can be seen side
-//! by side.
+//! by side. Runs are deterministic, so a link reproduces the same trace wherever it is opened:
+//!
+//! ```
+//! use faultline_lesson::Course;
+//! use faultline_run::Run;
+//! use faultline_session::Session;
+//! use faultline_sim::Time;
+//!
+//! // A bare system needs no lessons, so an empty course will do.
+//! let course = Course::default();
+//! let mut session = Session::open(&course, Run::of_system("bully", 5))?;
+//! session.insert(Time::from_secs(2), "crash 3")?;
+//! assert!(session.seek(Time::from_secs(20), u64::MAX).reached);
+//!
+//! let link = session.run().to_link()?;
+//! let replay = Session::open(&course, Run::from_link(&link)?)?;
+//! assert_eq!(replay.fingerprint(), session.fingerprint());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! [`reader`] takes a session through a lesson's steps, [`sharing`] gives it an address, and
+//! [`exports`] writes it into files.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
-#![cfg(not(all(target_arch = "wasm32", test)))]
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod adjust;
 mod change;

@@ -4,7 +4,6 @@
 //! Without a breaker, a server that has just recovered is kept busy with calls whose callers have
 //! given up ("Metastable failures in distributed systems", Bronson and others, 2021).
 
-#[doc(hidden)]
 pub mod circuit_breaker;
 mod client;
 mod commands;
@@ -13,7 +12,6 @@ mod events;
 mod mechanism;
 mod picture;
 mod process;
-#[doc(hidden)]
 pub mod report;
 mod server;
 

@@ -12,7 +12,6 @@ mod recorders;
 #[cfg(test)]
 mod testing;
 
-#[doc(hidden)]
 pub mod backoff;
 pub mod breaker;
 pub mod rate_limit;
@@ -20,5 +19,4 @@ pub mod registry;
 pub mod rpc;
 pub mod service;
 pub mod stampede;
-#[doc(hidden)]
 pub mod waiting;

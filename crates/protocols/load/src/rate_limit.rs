@@ -7,13 +7,11 @@ mod commands;
 mod console;
 mod events;
 mod history;
-#[doc(hidden)]
 pub mod limiter;
 mod mechanism;
 mod picture;
 mod playground;
 mod process;
-#[doc(hidden)]
 pub mod report;
 mod server;
 

@@ -17,11 +17,9 @@ mod manual_calls;
 mod mechanism;
 mod picture;
 mod playground;
-#[doc(hidden)]
 pub mod policy;
 mod process;
 mod program;
-#[doc(hidden)]
 pub mod report;
 mod server;
 mod settings;
@@ -51,7 +49,6 @@ use litemap::LiteMap;
 use crate::recorders::Rates;
 use balancer::Balancer;
 use client::Client;
-#[doc(hidden)]
 pub use commands::SIZES;
 use commands::{COMMANDS, SERVERS_MAX};
 use console::url;

@@ -39,7 +39,6 @@ use faultline_view::{Label, View};
 use crate::host::message::{plain, readable};
 pub use catalogue::install;
 pub use judge::Judge;
-#[doc(hidden)]
 pub use live::{lacks_live_method, live_value, live_verb};
 use observer::Observer;
 use process::{Line, Machine, Packet, Setup};

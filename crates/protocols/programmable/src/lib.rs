@@ -21,5 +21,4 @@ mod role_faults;
 mod sentences;
 pub mod stdio;
 
-#[doc(hidden)]
 pub use program::scenario_program;

@@ -29,7 +29,6 @@ use events::Narrator;
 use process::{Election, Message, Node, id};
 use settings::{NetworkFault, PollsAsk, Settings};
 use summary::Takeovers;
-#[doc(hidden)]
 pub use summary::{Summary, Takeover};
 
 /// This system's entry in the registry of systems.

@@ -31,10 +31,8 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 
 use process::{Command, Message, Node};
-#[doc(hidden)]
 pub use progress::Progress;
 use settings::{Mode, Settings};
-#[doc(hidden)]
 pub use summary::Summary;
 use theory::Epidemic;
 use tree::Tree;

@@ -41,7 +41,6 @@ use availability::Availability;
 use process::{CLIENT, Command, KEY, Message, Node, Versioned};
 use request::{Kind, Origin, Request};
 use settings::{Scenario, Settings};
-#[doc(hidden)]
 pub use summary::Summary;
 use undecided::Undecided;
 

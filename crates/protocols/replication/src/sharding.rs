@@ -14,30 +14,23 @@ mod hash_quality;
 mod hasher;
 pub mod hashing;
 mod imbalance;
-#[doc(hidden)]
 pub mod known;
 mod mechanism;
 mod moves;
-#[doc(hidden)]
 pub mod on_demand;
-#[doc(hidden)]
 pub mod own_keys;
 mod picture;
 mod placement;
 mod playground;
 mod process;
-#[doc(hidden)]
 pub mod quality;
-#[doc(hidden)]
 pub mod returned;
 mod ring;
 mod store;
 pub mod strategies;
 mod summary;
 mod theory;
-#[doc(hidden)]
 pub mod totals;
-#[doc(hidden)]
 pub mod verdicts;
 
 use std::rc::Rc;
@@ -64,7 +57,6 @@ use process::{CLIENT, Command, Message, Node, PlannedChange, Settings};
 use theory::{Share, expected_moves};
 
 pub use moves::Sharding;
-#[doc(hidden)]
 pub use placement::RENDEZVOUS_MAX;
 
 /// This system's entry in the registry of systems.
@@ -534,7 +526,6 @@ fn add_any(run: &mut Scene<Sharding>) -> Result<(), CommandError> {
 }
 
 /// Whether `remove` would be accepted for the node of this name now.
-#[doc(hidden)]
 pub fn can_remove(run: &Scene<Sharding>, name: &str) -> bool {
     match (nodes_at_client(run), node_named(name, run.names.len() - 1)) {
         (Ok(nodes), Ok(node)) => nodes.changed(node, Edit::Leave).is_ok(),

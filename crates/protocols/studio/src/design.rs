@@ -1,5 +1,4 @@
 //! A system drawn in the studio: its parts, its file and its edits.
-//! This module is internal, and may change in any release.
 //!
 //! A [`Design`] is plain data. Reading a file, editing and setting parameters all end in
 //! [`Design::validate`], so the code that runs or draws a design can rely on its rules.

@@ -90,7 +90,6 @@ pub fn first_sweep(system: &str) -> Option<FirstSweep> {
 }
 
 /// How to plot a run against its load, in a system that has no parameter for that.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LoadSweep {
@@ -108,7 +107,6 @@ pub struct LoadSweep {
 
 /// The load sweep for a run. None unless its clients send at a known rate, however the server
 /// responds.
-#[doc(hidden)]
 pub fn load_sweep(system: &str, values: &Values) -> Option<LoadSweep> {
     match (system, values.get("arrivals")?, values.get("pause")?) {
         ("breaker", Value::Choice("poisson"), Value::Span(pause)) => Some(LoadSweep {

@@ -27,19 +27,15 @@ struct Guide;
 struct DeriveExample;
 
 pub mod catalogue;
-#[doc(hidden)]
 pub mod designs;
 mod first_sweeps;
-#[doc(hidden)]
 pub mod live;
 pub mod theory;
 
 pub use catalogue::*;
-#[doc(hidden)]
 pub use faultline_programmable::scenario_program;
 pub use faultline_programmable::{hosted, stdio};
 pub use faultline_runtime::*;
 #[cfg(feature = "view")]
-#[doc(hidden)]
 pub use faultline_studio as studio;
 pub use first_sweeps::{FirstSweep, LoadSweep, first_sweep, load_sweep};

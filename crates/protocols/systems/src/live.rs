@@ -1,4 +1,4 @@
-//! The parameters that a command can change in mid-run. Internal: it may change in any release.
+//! The parameters that a command can change in mid-run.
 
 use faultline_sim::Span;
 

@@ -3,8 +3,6 @@
 //! The engine traces a whole run in one pass. Replaying its tape then places each call in the
 //! cluster, after which a [`Debugger`] answers every [`Action`] with a [`View`] at once. It runs in
 //! a worker, and the scripts in `static/debugger` draw its views.
-//!
-//! This module is internal.
 
 mod action;
 mod debugger;

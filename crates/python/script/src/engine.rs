@@ -149,7 +149,6 @@ impl Runner for Python<'_> {
 
 impl Python<'_> {
     /// [`Engine::record`], with more about an error.
-    #[doc(hidden)]
     pub fn record_or_diagnose(&self, recording: &RecordingRequest) -> Result<Recorded, Diagnosis> {
         let pane = |pane| {
             let read = |lab: &mut Lab| (lab.fingerprint(), designs::figures(lab));
@@ -203,7 +202,6 @@ impl Python<'_> {
     }
 
     /// [`start`](Self::start), with more about an error.
-    #[doc(hidden)]
     pub fn start_or_diagnose<R>(
         &self,
         recording: &RecordingRequest,

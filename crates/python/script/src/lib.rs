@@ -71,19 +71,14 @@ mod slips;
 mod stack;
 mod system;
 mod text;
-#[doc(hidden)]
 pub mod trace;
 mod vm;
 
-#[doc(hidden)]
 pub use coverage::Coverage;
-#[doc(hidden)]
 pub use engine::Diagnosis;
 pub use engine::Python;
 pub use error::{Call, CodeError, Kind};
-#[doc(hidden)]
 pub use faultline_run::ErrorCause;
-#[doc(hidden)]
 pub use hashing::{HashRunner, Hashed};
 pub use limits::{Clock, Limits};
 pub use live::{Live, leads_to};

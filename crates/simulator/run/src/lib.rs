@@ -45,7 +45,6 @@ pub mod outcome;
 pub mod placing;
 pub mod recording;
 pub mod run;
-#[doc(hidden)]
 pub mod slip;
 
 pub use comparison::SavedComparison;

@@ -140,13 +140,11 @@ pub trait Runner {
     ) -> Result<(), ProgramError>;
 
     /// Suspected small mistakes that might make this program fail its tests, the likeliest first.
-    #[doc(hidden)]
     fn slips(&self, _code: &str) -> Vec<crate::slip::Slip> {
         Vec::new()
     }
 
     /// The suspected mistake that the run's error message points to, if there is a repair for it.
-    #[doc(hidden)]
     fn slip_behind(&self, _recording: &RecordingRequest, _steps: u64) -> Option<crate::slip::Slip> {
         None
     }

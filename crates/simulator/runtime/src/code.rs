@@ -301,7 +301,6 @@ pub trait Program {
 
     /// Like [`refuse`](Program::refuse), for a return value that would be valid if the run turned
     /// this parameter on.
-    #[doc(hidden)]
     fn refuse_without(&self, parameter: &'static str, function: &'static str, what: &str) {
         let _ = parameter;
         self.refuse(function, what);

@@ -688,7 +688,6 @@ fn delay(words: &Words, names: Names) -> Result<Fault, CommandError> {
 }
 
 /// Reads a command's number, which must be within the bounds.
-#[doc(hidden)]
 pub fn number(
     text: &str,
     what: &str,

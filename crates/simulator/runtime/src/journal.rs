@@ -1,4 +1,4 @@
-//! The latest events of a run, in sentences. Internal: it may change in any release.
+//! The latest events of a run, in sentences.
 //!
 //! A busy system logs hundreds of lines a second, so a rare event soon leaves the log. A journal
 //! keeps rare events, and rate-limits frequent ones.

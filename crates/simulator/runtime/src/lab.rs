@@ -34,7 +34,6 @@ mod spacetime;
 mod system;
 mod topology;
 
-#[doc(hidden)]
 pub use checklist::{ChecklistItem, Standing};
 pub use cluster::{ClusterView, MessageStyle};
 pub use early_end::EarlyEnd;
@@ -302,7 +301,6 @@ impl Lab {
 
     /// Like [`seek`](Self::seek), but faster over a long distance. The cost is that the trace is
     /// incomplete until the cursor has reached `to`.
-    #[doc(hidden)]
     pub fn skip_to(&mut self, to: Time, max_events: u64) -> Progress {
         let progress = self.timeline.skip_within(to, max_events);
         Progress {
@@ -312,7 +310,6 @@ impl Lab {
     }
 
     /// A clone that keeps no trace, which makes it cheaper to create and to run.
-    #[doc(hidden)]
     pub fn untraced(&self) -> Self {
         Self {
             timeline: self.timeline.untraced(),
@@ -324,7 +321,6 @@ impl Lab {
     }
 
     /// Whether its system is [heavy](System::HEAVY).
-    #[doc(hidden)]
     pub fn is_heavy(&self) -> bool {
         self.is_heavy
     }

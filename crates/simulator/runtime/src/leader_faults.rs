@@ -1,5 +1,4 @@
-//! Faults that name the `leader`, and strike whichever node leads when they apply. Internal: it may
-//! change in any release.
+//! Faults that name the `leader`, and strike whichever node leads when they apply.
 
 use faultline_sim::{Fault, FaultError, LinkChange, NodeId, World};
 use faultline_view::Label;

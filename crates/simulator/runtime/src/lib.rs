@@ -77,10 +77,8 @@ pub mod checker;
 pub mod code;
 pub mod commands;
 mod info;
-#[doc(hidden)]
 pub mod journal;
 pub mod lab;
-#[doc(hidden)]
 pub mod leader_faults;
 pub mod number;
 pub mod panels;

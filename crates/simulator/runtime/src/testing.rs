@@ -12,7 +12,6 @@ use crate::{Lab, MetricValue, PropertyState, System};
 pub type Pairs<'a> = &'a [(&'a str, &'a str)];
 
 /// Up to `count` of a run's latest events, in the order in which they happened.
-#[doc(hidden)]
 pub fn told(lab: &Lab, count: usize) -> Vec<String> {
     let events = lab.latest_events(count).into_iter().rev();
     events.map(|(_, sentence)| sentence).collect()

@@ -3,7 +3,6 @@
 use std::fmt;
 
 use faultline_sim::Time;
-#[doc(hidden)]
 pub use faultline_view::plural::{noun_for, pluralise};
 
 /// Names for clients that stand for people.
@@ -80,7 +79,6 @@ pub fn readable(time: Time) -> String {
 }
 
 /// A moment in seconds, such as "0.833s", rounded up to the millisecond as in [`readable`].
-#[doc(hidden)]
 pub fn in_seconds(time: Time) -> String {
     // Times below a millisecond would all round up to 0.001s, so show them with more precision.
     if time < Time::from_millis(1) {

@@ -13,7 +13,6 @@
 pub mod arrivals;
 pub mod calls;
 pub mod latencies;
-#[doc(hidden)]
 pub mod live;
 pub mod station;
 pub mod theory;

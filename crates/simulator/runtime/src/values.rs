@@ -1,6 +1,5 @@
 //! The values of a system's parameters, read from text and checked against their specs.
 
-#[doc(hidden)]
 pub mod design;
 
 use std::fmt;

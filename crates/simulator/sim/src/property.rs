@@ -318,7 +318,6 @@ impl<W> Monitor<W> {
     /// For each property, whether the system has completed any work; `None` unless its goal counts
     /// work. The verdict does not show this, because an [ongoing](LivenessState::Ongoing) goal
     /// holds until its first deadline even if no work is done.
-    #[doc(hidden)]
     pub fn work_done(&self) -> impl Iterator<Item = Option<bool>> {
         let goals = self.watched.iter().map(|(.., liveness)| liveness.as_ref());
         goals.map(|liveness| liveness?.has_done_work())

@@ -134,7 +134,6 @@ impl Chart {
     /// Adds a [level](Self::level) whose value comes from a setting, and so may be far above the
     /// data added so far. In that case no line is drawn, and the limit appears at the top of the
     /// plot as its label, its value and an arrow.
-    #[doc(hidden)]
     #[must_use]
     pub fn limit(mut self, label: &str, value: f64) -> Self {
         let highest = self.y_extent().high;

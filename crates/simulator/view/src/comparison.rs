@@ -1,4 +1,4 @@
-//! A run's results beside those of an earlier run. Internal: it may change in any release.
+//! A run's results beside those of an earlier run.
 
 use crate::panel::{Tone, View};
 use crate::picture::{Block, Content, Run, Text, either};

@@ -86,7 +86,6 @@ impl DisplayList {
     }
 
     /// The centre of the hash ring, if the picture has a key that can be dragged round one.
-    #[doc(hidden)]
     #[must_use]
     pub fn pivot(&self) -> Option<Point> {
         self.pivot
@@ -117,7 +116,6 @@ impl DisplayList {
 
     /// Whether plotters drew the shape at this index: one of a chart's lines, areas or bars, or of
     /// the grid behind them. The page paints those with plotters' canvas backend.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_series(&self, index: usize) -> bool {
         self.series.binary_search(&index).is_ok()
@@ -153,7 +151,6 @@ impl DisplayList {
     }
 
     /// Every text, in painting order.
-    #[doc(hidden)]
     #[must_use]
     pub fn texts(&self) -> Vec<&str> {
         let texts = self

@@ -1,4 +1,4 @@
-//! The space-time diagram on a system's stage. Internal: it may change in any release.
+//! The space-time diagram on a system's stage.
 //!
 //! A system chooses the [lanes](Lane), [events](Event) and [messages](Arrow) that explain its
 //! protocol, and then one of three layouts. The layout decides how an event can be marked.

@@ -49,7 +49,6 @@ pub fn faults(list: &DisplayList, size: Size) -> Vec<String> {
 /// A sentence describing the first chart, or heap of dots, whose data is too small to see.
 ///
 /// This is separate from [`faults`] because those decide whether a lesson passes `lint`.
-#[doc(hidden)]
 #[must_use]
 pub fn tiny_data(list: &DisplayList) -> Option<String> {
     let TinyDimension { dimension, pixels } = list.tiny_dimension?;
@@ -68,7 +67,6 @@ pub fn tiny_data(list: &DisplayList) -> Option<String> {
 /// A sentence saying so if painted results have only text: no chart, dots, track or drawing.
 ///
 /// This is separate from [`faults`] because a system's results may be just a table.
-#[doc(hidden)]
 #[must_use]
 pub fn missing_chart(list: &DisplayList) -> Option<String> {
     (!list.has_graphic).then(|| "the chart is missing".to_owned())

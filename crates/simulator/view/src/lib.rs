@@ -38,10 +38,8 @@
 
 pub mod arrangement;
 pub mod chart;
-#[doc(hidden)]
 pub mod comparison;
 pub mod display;
-#[doc(hidden)]
 pub mod lanes;
 pub mod legibility;
 pub mod measure;
@@ -50,7 +48,6 @@ pub mod number;
 pub mod paint;
 pub mod panel;
 pub mod picture;
-#[doc(hidden)]
 pub mod plural;
 pub mod sentences;
 pub mod spacetime;

@@ -9,7 +9,6 @@ mod cluster;
 mod controls;
 mod glyphs;
 mod pen;
-#[doc(hidden)]
 pub mod ring_key;
 
 pub use callout::{Callout, Side};
@@ -39,13 +38,11 @@ pub trait Diagram {
     }
 
     /// The diagram's named quantities, which can be compared with those of an earlier run.
-    #[doc(hidden)]
     fn readings(&self) -> Vec<(Label, f64)> {
         Vec::new()
     }
 
     /// The same drawing with an earlier run's [readings](Self::readings) in grey.
-    #[doc(hidden)]
     fn with_before(&self, before: &[(Label, f64)]) -> Option<Mechanism> {
         let _ = before;
         None
@@ -53,14 +50,12 @@ pub trait Diagram {
 
     /// Finds the key on a hash ring that the reader's move selects; `None` if the drawing cannot
     /// place it.
-    #[doc(hidden)]
     fn find_key(&self, key_move: &KeyMove) -> Option<FoundKey> {
         let _ = key_move;
         None
     }
 
     /// The same drawing, with the key of this name as the one that is shown on the ring.
-    #[doc(hidden)]
     fn with_key(&self, name: &str) -> Option<Mechanism> {
         let _ = name;
         None
@@ -92,7 +87,6 @@ impl Mechanism {
     }
 
     /// See [`Diagram::readings`].
-    #[doc(hidden)]
     #[must_use]
     pub fn readings(&self) -> Vec<(Label, f64)> {
         self.0
@@ -101,21 +95,18 @@ impl Mechanism {
     }
 
     /// See [`Diagram::with_before`].
-    #[doc(hidden)]
     #[must_use]
     pub fn with_before(&self, before: &[(Label, f64)]) -> Option<Self> {
         self.0.as_ref()?.with_before(before)
     }
 
     /// See [`Diagram::find_key`].
-    #[doc(hidden)]
     #[must_use]
     pub fn find_key(&self, key_move: &KeyMove) -> Option<FoundKey> {
         self.0.as_ref()?.find_key(key_move)
     }
 
     /// See [`Diagram::with_key`].
-    #[doc(hidden)]
     #[must_use]
     pub fn with_key(&self, name: &str) -> Option<Self> {
         self.0.as_ref()?.with_key(name)

@@ -1,4 +1,4 @@
-//! A count with its noun. Internal: it may change in any release.
+//! A count with its noun.
 
 use std::fmt::Display;
 

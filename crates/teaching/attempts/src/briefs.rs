@@ -1,5 +1,5 @@
 //! Design briefs: goals in which the learner builds a system that must keep its promises.
-//! This module is internal, and may change in any release; see `docs/briefs.md`.
+//! See `docs/briefs.md`.
 //!
 //! A [`Brief`] has [`Rules`], which limit the design, and starts a [`Test`], which attacks a design
 //! and ends in a [`Report`]. Only the design is ever taken from the learner: the seeds, the traffic

@@ -7,7 +7,6 @@
 //! script an outcome.
 
 mod clock;
-#[doc(hidden)]
 pub mod dashboard;
 mod logs;
 mod post_mortem;
@@ -47,32 +46,21 @@ pub struct Incident {
     pub alert: String,
     /// The account of the real outage.
     pub post_mortem: PostMortem,
-    #[doc(hidden)]
     pub every: Span,
-    #[doc(hidden)]
     pub fires: Expr,
-    #[doc(hidden)]
     pub status: Template,
-    #[doc(hidden)]
     pub failed: Expr,
-    #[doc(hidden)]
     pub lost: Expr,
-    #[doc(hidden)]
     pub healthy: Expr,
-    #[doc(hidden)]
     pub charts: Vec<dashboard::Panel>,
-    #[doc(hidden)]
     pub events: Vec<Event>,
-    #[doc(hidden)]
     pub nodes: Vec<Runbook>,
     /// Each action's command and label.
-    #[doc(hidden)]
     pub actions: Vec<(String, String)>,
 }
 
 /// An event that is added to the timeline when its condition first holds.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[doc(hidden)]
 pub struct Event {
     pub when: Expr,
     pub says: Template,
@@ -84,7 +72,6 @@ pub struct Event {
 
 /// The runbook entry for some nodes.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[doc(hidden)]
 pub struct Runbook {
     pub names: Vec<String>,
     /// One for each name, or none.

@@ -76,7 +76,6 @@ impl Play {
     /// Like [`Play::new`], but the caller supplies the game. `new` can also build a design brief's
     /// game, so calling it would link the briefs' code into the part of the page that plays the
     /// other goals.
-    #[doc(hidden)]
     pub fn with_game(goal: Rc<Goal>, game: Box<dyn Game>, session: &mut Session) -> Self {
         session.confine(Some(goal.period().into_inner()));
         let variant = (goal.is_variant(session.seed())).then(|| goal.start_of(session).ok());
@@ -157,7 +156,6 @@ impl Play {
     ///
     /// # Errors
     /// The session refuses its run, and the attempt is as it was.
-    #[doc(hidden)]
     pub fn begin_variant(
         &mut self,
         session: &mut Session,
@@ -205,7 +203,6 @@ impl Play {
     }
 
     /// Whether [`Input::Onward`] would bring the verdict, with no further chance to act.
-    #[doc(hidden)]
     pub fn is_last_chance(&self, session: &Session) -> bool {
         !self.is_busy(session) && self.game.is_last_chance(session)
     }

@@ -1,4 +1,4 @@
-//! Practice problems; see `docs/practice.md`. This module is internal, and may change in any release.
+//! Practice problems; see `docs/practice.md`.
 //!
 //! A [`Kind`] of problem is a template in a lesson's folder. With a seed it gives a [`Problem`],
 //! which is a `decide` goal with one question. The answer from the textbook formula is that goal's

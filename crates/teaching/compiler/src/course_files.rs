@@ -18,7 +18,6 @@
 //! # Ok::<(), String>(())
 //! ```
 
-#[doc(hidden)]
 pub mod disk;
 mod page_files;
 mod playgrounds;
@@ -57,7 +56,6 @@ pub fn read_folder(folder: &Path) -> Result<Files, String> {
 }
 
 /// As [`read_folder`], on any disk.
-#[doc(hidden)]
 pub fn read_folder_on(disk: &dyn Disk, folder: &Path) -> Result<Files, String> {
     let mut files = Files::new();
     read_below(disk, folder, "", 0, &mut files)?;

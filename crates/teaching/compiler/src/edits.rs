@@ -44,13 +44,11 @@ pub struct Applied {
 
 impl Selection {
     /// Whether the course has any file of edits.
-    #[doc(hidden)]
     pub fn has_edits(&self) -> bool {
         edit_files(&self.files).next().is_some()
     }
 
     /// The course without its edits.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_edits(&self) -> Self {
         let mut selection = self.clone();
@@ -74,7 +72,6 @@ impl Selection {
     }
 
     /// The course with these edits, and no others.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_edits(&self, edits: &Edits) -> Self {
         let mut selection = self.without_edits();
@@ -85,7 +82,6 @@ impl Selection {
 
     /// A lesson of the course [without edits](Self::without_edits), with everything needed to apply
     /// edits to it.
-    #[doc(hidden)]
     pub fn original(&self, lesson: &Lesson) -> Option<Original> {
         let goals = crate::goals_of(&self.files, lesson);
         let incident = crate::incident_of(&self.files, lesson);
@@ -100,7 +96,6 @@ impl Selection {
     }
 
     /// Applies the edits to the course as it was compiled without them.
-    #[doc(hidden)]
     pub fn apply_edits(&self, course: &Course) -> Applied {
         let mut applied = Applied::default();
         if !self.has_edits() {
@@ -154,7 +149,6 @@ impl Selection {
     }
 
     /// The warnings about the course's edits, which do not prevent publication.
-    #[doc(hidden)]
     pub fn edit_warnings(&self) -> Vec<Diagnostic> {
         let course = self.has_edits().then(|| self.without_edits().compile());
         let applied = course

@@ -131,7 +131,6 @@ impl Selection {
     }
 
     /// As [`Self::lint`], but calls `watch` with the session at the start of each step that it plays.
-    #[doc(hidden)]
     pub fn lint_watching(
         &self,
         is_wanted: &dyn Fn(&str) -> bool,

@@ -59,7 +59,6 @@ pub const SCREENS: [Screen; 6] = [
 
 /// The smallest stages of a step that has a slider: in windows of 1366x680, 390x664 and 360x640, and
 /// in presenter mode at 1280x720.
-#[doc(hidden)]
 pub const SLIDER_SCREENS: [Screen; 4] = [
     SCREENS[0],
     screen("low phone", (358.0, 358.0), 292.0, 1.0),
@@ -148,7 +147,6 @@ impl Screen {
     }
 
     /// Like [`Screen::paint`], with other marks and hidden parts than the step's.
-    #[doc(hidden)]
     pub fn paint_focused(
         &self,
         session: &Session,

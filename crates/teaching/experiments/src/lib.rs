@@ -1,5 +1,4 @@
-//! Experiments: the result of a run over a period, and one sentence on what a change did to it. This
-//! crate is internal, and may change in any release.
+//! Experiments: the result of a run over a period, and one sentence on what a change did to it.
 //!
 //! An [`Outcome`] is a run computed to the end of the period. [`summarise`] measures two of them
 //! into [`Figures`], finds what the reader changed, and asks the system's topic for its findings.

@@ -24,14 +24,12 @@ mod link;
 mod load_axis;
 mod perform;
 mod picture;
-#[doc(hidden)]
 pub mod plan;
 pub mod ranking;
 pub mod statistics;
 mod suggest;
 mod tables;
 mod unfinished;
-#[doc(hidden)]
 pub mod values;
 mod words;
 

@@ -1,6 +1,4 @@
 //! The hash playground without a DOM, and the sets of keys that it and the command line read.
-//!
-//! This crate is internal: it may change in any release.
 
 #![cfg(not(all(target_arch = "wasm32", test)))]
 

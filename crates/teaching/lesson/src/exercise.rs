@@ -33,7 +33,6 @@ impl Lesson {
     }
 
     /// The run that a step's button starts.
-    #[doc(hidden)]
     pub fn run_of_step(&self, index: usize) -> Run {
         self.moment(index)
             .after(Panes::All, &self.steps[index].action)

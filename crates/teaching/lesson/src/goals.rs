@@ -14,28 +14,17 @@ mod replay;
 pub mod script;
 
 // A goal's terms, which `faultline-compiler` makes from `goals.toml`.
-#[doc(hidden)]
 pub mod breaking;
-#[doc(hidden)]
 pub mod checklist;
-#[doc(hidden)]
 pub mod deciding;
-#[doc(hidden)]
 pub mod diagnosing;
-#[doc(hidden)]
 pub mod draw;
-#[doc(hidden)]
 pub mod expr;
-#[doc(hidden)]
 pub mod moves;
-#[doc(hidden)]
 pub mod scope;
 #[cfg(feature = "python")]
-#[doc(hidden)]
 pub mod translate;
-#[doc(hidden)]
 pub mod tuning;
-#[doc(hidden)]
 pub mod variants;
 
 pub use board::{Board, Chart, Decision, Dial, Line, Mark, Offer, Subject, Verdict};
@@ -89,11 +78,8 @@ pub struct Goal {
     /// Attempts that must lose.
     #[serde(skip)]
     pub near_misses: Vec<Vec<String>>,
-    #[doc(hidden)]
     pub won: Template,
-    #[doc(hidden)]
     pub lost: Vec<(Expr, Template)>,
-    #[doc(hidden)]
     pub terms: Terms,
 }
 
@@ -115,7 +101,6 @@ pub enum Kind {
 
 /// The allowed moves and the winning conditions, by kind.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[doc(hidden)]
 pub enum Terms {
     Break(breaking::Terms),
     Tune(tuning::Terms),
@@ -152,7 +137,6 @@ impl Goal {
     }
 
     /// Whether the learner's decisions steer the run, rather than predict it.
-    #[doc(hidden)]
     pub fn is_steered(&self) -> bool {
         matches!(&self.terms, Terms::Decide(terms) if terms.command.is_some())
     }
@@ -183,7 +167,6 @@ impl Goal {
     /// The run that a script leads to, worked out without simulating it. None unless this is a
     /// `break` goal that pauses only at fixed times, and each move in the script is exactly the
     /// command of one of the goal's buttons.
-    #[doc(hidden)]
     pub fn run_of(&self, script: &[String]) -> Option<Run> {
         let Terms::Break(terms) = &self.terms else {
             return None;
@@ -210,14 +193,12 @@ impl Goal {
         terms.stop_on.is_none().then_some(run)
     }
 
-    #[doc(hidden)]
     pub fn begins(&self) -> Time {
         Time::from_nanos(self.start.at)
     }
 
     /// The starting run of an attempt with this seed. The seed replaces the goal's own only if an
     /// earlier version of the goal used it, so that attempts at that version still count.
-    #[doc(hidden)]
     pub fn start_with(&self, seed: u64) -> Run {
         let mut start = self.start.clone();
         if matches!(&self.terms, Terms::Decide(terms) if terms.earlier_seeds.contains(&seed)) {
@@ -230,7 +211,6 @@ impl Goal {
     ///
     /// # Errors
     /// How the session's run differs from any that the goal could lead to.
-    #[doc(hidden)]
     pub fn game(self: &Rc<Self>, session: &dyn GoalSession) -> Result<Box<dyn Game>, String> {
         if self.kind() != Kind::Tune {
             moves_in(session, &self.start_of(session)?)?;
@@ -250,7 +230,6 @@ impl Goal {
     }
 
     /// Why an attempt has won or lost, in terms of its own run.
-    #[doc(hidden)]
     pub fn explain(&self, is_won: bool, scope: &Scope) -> String {
         if is_won {
             return scope.fill(&self.won);

@@ -417,7 +417,6 @@ impl Lesson {
     }
 
     /// Like [`Self::shows_program`], but false before the step that reveals the program.
-    #[doc(hidden)]
     pub fn shows_program_at(&self, step: usize) -> bool {
         let later = self.steps.iter().skip(step + 1);
         let mut hidden = later.flat_map(|later| &later.staging.reveal);

@@ -38,7 +38,6 @@ impl Step {
 }
 
 /// The written indices of a question's options, in the order in which they are shown.
-#[doc(hidden)]
 pub fn shown_order(id: &str, options: &[String], shuffle: Option<bool>) -> Vec<usize> {
     let option = |index: &usize| options[*index].as_str();
     let written = 0..options.len();
@@ -71,7 +70,6 @@ pub fn shown_order(id: &str, options: &[String], shuffle: Option<bool>) -> Vec<u
 /// A new order for reviewing options that were shown in the given order, as indices into `options`.
 /// It varies with `turn`. Options that form a scale are reversed, and options that refer to others
 /// by their position stay where they are.
-#[doc(hidden)]
 pub fn review_order(options: &[String], turn: usize) -> Vec<usize> {
     let mut order: Vec<_> = (0..options.len()).collect();
     if options.len() < 2 || options.iter().any(|option| natural::fixes_order(option)) {

@@ -13,15 +13,10 @@ pub mod snippet;
 pub mod write;
 
 // The layouts of a lesson's folder and files, which `docs/lessons.md` describes key by key.
-#[doc(hidden)]
 pub mod article_file;
-#[doc(hidden)]
 pub mod folder;
-#[doc(hidden)]
 pub mod manifest;
-#[doc(hidden)]
 pub mod prose;
-#[doc(hidden)]
 pub mod sweeps_file;
 
 pub use diagnostic::{Diagnostic, Diagnostics, Source};

@@ -89,7 +89,6 @@ pub struct Link {
 }
 
 impl Link {
-    #[doc(hidden)]
     pub fn new(to: String, title: String) -> Self {
         Self { to, title }
     }
@@ -100,13 +99,11 @@ impl Link {
     }
 
     /// Like [`Self::to_incidents`], for design briefs.
-    #[doc(hidden)]
     pub fn to_briefs(briefs: &[Self]) -> Option<Block> {
         Self::sentence("Put this lesson to use in a design: ", briefs)
     }
 
     /// A paragraph that lists links after some words; none without any.
-    #[doc(hidden)]
     pub fn sentence(lead: &str, links: &[Self]) -> Option<Block> {
         let (last, others) = links.split_last()?;
         let mut sentence = vec![Inline::Text(lead.to_owned())];
@@ -117,7 +114,6 @@ impl Link {
         Some(Block::Paragraph(sentence))
     }
 
-    #[doc(hidden)]
     pub fn inline(&self) -> Inline {
         Inline::Link {
             to: self.to.clone(),

@@ -4,7 +4,6 @@ use faultline_view::arrangement::Shown;
 use serde::{Deserialize, Serialize};
 
 /// The name by which a step reveals the program beside the stage.
-#[doc(hidden)]
 pub const PROGRAM: &str = "program";
 
 /// A step's stage directions.

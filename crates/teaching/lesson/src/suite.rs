@@ -75,7 +75,6 @@ pub struct Suite {
 
 impl Suite {
     /// The search as a scenario, whose faults are added while it runs.
-    #[doc(hidden)]
     pub fn search_scenario(&self) -> Option<Scenario> {
         let search = self.search.as_ref()?;
         let faults: Vec<_> = search.faults.iter().map(|kind| kind.name()).collect();

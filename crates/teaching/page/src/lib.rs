@@ -1,5 +1,4 @@
-//! The lesson page as a state machine without a DOM. This crate is internal, and may change in any
-//! release.
+//! The lesson page as a state machine without a DOM.
 //!
 //! A [`LessonState`] takes a [`Message`] and returns the [`Effect`]s that the browser is to perform.
 //! The Yew component in `src/lesson_page` performs them, and draws what the state's queries say.

@@ -1,4 +1,4 @@
-//! The instructor's side of a live room, as a state machine without I/O. This crate is internal.
+//! The instructor's side of a live room, as a state machine without I/O.
 //!
 //! The instructor repeats an [`Announcement`], a device repeats its [`Request`] until a [`Receipt`]
 //! covers it, and each of these carries a whole state with a number that only grows. Messages may

@@ -188,7 +188,6 @@ impl Backup {
     }
 
     /// The files of the designs that won a brief, the latest first, and then of the one in progress.
-    #[doc(hidden)]
     pub fn brief_designs(&self, slug: &str, id: &str) -> Vec<String> {
         let stored = |prefix: &str| self.storage.get(&format!("{prefix}{slug}.{id}"));
         let wins = stored(briefs::WIN_KEY_PREFIX).and_then(|text| briefs::parse(text));
@@ -198,7 +197,6 @@ impl Backup {
     }
 
     /// The files of the designs that were saved in the studio, the latest first.
-    #[doc(hidden)]
     pub fn studio_designs(&self) -> Vec<String> {
         let keys = self.storage.keys().cloned().collect();
         let saved = studio::latest_first(studio::KEY_PREFIX, keys, &|key| {

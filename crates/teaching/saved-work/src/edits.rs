@@ -5,7 +5,6 @@
 //! goes on receiving corrections to whatever it has not changed. A story is a copy that keeps none
 //! of the original's steps. The [`Editor`] is the logic of the page's form.
 //!
-//! This module is internal, and may change in any release. The file's layout may not.
 
 mod annotations;
 mod apply;

@@ -18,11 +18,8 @@
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
 pub mod backup;
-#[doc(hidden)]
 pub mod bookmarks;
-#[doc(hidden)]
 pub mod briefs;
-#[doc(hidden)]
 pub mod copies;
 pub mod draft;
 pub mod edits;
@@ -31,19 +28,15 @@ pub mod history;
 pub mod incidents;
 pub mod measured;
 mod merge;
-#[doc(hidden)]
 pub mod missed;
-#[doc(hidden)]
 pub mod practice;
 pub mod progress;
 pub mod recovery;
 pub mod results;
-#[doc(hidden)]
 pub mod revealed;
 pub mod review;
 pub mod shown;
 pub mod site;
-#[doc(hidden)]
 pub mod studio;
 
 /// The prefix of the keys that a backup holds.

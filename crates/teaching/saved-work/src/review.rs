@@ -45,7 +45,6 @@ impl<'a> Review<'a> {
     }
 
     /// Adds the questions that were missed in edited copies, each in place of its original.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_copies(
         mut self,
@@ -69,7 +68,6 @@ impl<'a> Review<'a> {
     }
 
     /// The questions missed in edited copies. They are not included in [`Self::missed`].
-    #[doc(hidden)]
     pub fn missed_in_copies(&self) -> &[(&'a LessonOutline, Question)] {
         &self.edited
     }
@@ -93,7 +91,6 @@ impl<'a> Review<'a> {
     }
 
     /// Whether one of a lesson's goals is solved.
-    #[doc(hidden)]
     pub fn is_solved(&self, slug: &str, goal: &str) -> bool {
         self.solved.contains(&(slug, goal))
     }

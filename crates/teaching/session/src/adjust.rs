@@ -30,7 +30,6 @@ impl Session {
     ///
     /// # Errors
     /// A name or value that is not allowed; nothing is changed then.
-    #[doc(hidden)]
     pub fn adjust(
         &mut self,
         panes: Panes,
@@ -46,7 +45,6 @@ impl Session {
     ///
     /// # Errors
     /// A run that no longer fits in a link.
-    #[doc(hidden)]
     pub fn adjust_seed(&mut self, seed: u64) -> Result<Adjusted, RunError> {
         self.adjust_to(Run {
             seed,
@@ -59,7 +57,6 @@ impl Session {
     ///
     /// # Errors
     /// A name or value that is not allowed; nothing is changed then.
-    #[doc(hidden)]
     pub fn adjust_to(&mut self, mut run: Run) -> Result<Adjusted, RunError> {
         let mut adjusted = self.fit(&mut run)?;
         self.change(|current| *current = run)?;
@@ -70,7 +67,6 @@ impl Session {
     }
 
     /// Whether [`Session::adjust_to`] this run would bring back the current step's own.
-    #[doc(hidden)]
     pub fn restores_step(&self, mut run: Run) -> bool {
         let Some(lesson) = self.lesson() else {
             return false;
@@ -154,14 +150,12 @@ impl Session {
 /// Adapts the commands of `run`, which is `authored` with other settings, in each pane whose
 /// cluster has changed size. A run that cannot start is left unchanged, so that the error is
 /// reported when it is opened.
-#[doc(hidden)]
 pub fn fit_to_cluster(system: &'static SystemInfo, authored: &Run, run: &mut Run) -> Adjusted {
     try_fit_to_cluster(system, authored, run).unwrap_or_default()
 }
 
 /// Like [`fit_to_cluster`], for callers that cannot show a notice: returns `run` unchanged if
 /// fitting would drop a command.
-#[doc(hidden)]
 pub fn fitted_to_cluster(system: &'static SystemInfo, authored: &Run, run: Run) -> Run {
     let mut fitted = run.clone();
     let changes = fit_to_cluster(system, authored, &mut fitted).changes;

@@ -253,7 +253,6 @@ impl Session {
     }
 
     /// Merges the last two changes into one undo step, so that a drag is undone as a whole.
-    #[doc(hidden)]
     pub fn merge_last_changes(&mut self) {
         if self.undo.len() > 1 {
             self.undo.pop();
@@ -286,7 +285,6 @@ impl Session {
     ///
     /// # Errors
     /// None that this session's own opening did not have.
-    #[doc(hidden)]
     pub fn rebuild(&self) -> Result<Vec<Lab>, RunError> {
         self.labs_of(&self.edits())
     }
@@ -296,7 +294,6 @@ impl Session {
     ///
     /// # Errors
     /// The system refuses one of the run's values or commands.
-    #[doc(hidden)]
     pub fn labs_of(&self, run: &Run) -> Result<Vec<Lab>, RunError> {
         let (panes, _) = self.setup.build(run, &run.commands, 1)?;
         Ok(panes.into_iter().map(|pane| pane.lab).collect())
@@ -304,7 +301,6 @@ impl Session {
 
     /// Returns a function that starts every pane's run as [`Session::rebuild`] does, with a given
     /// seed. It captures the session as it is now, and is unaffected by later changes.
-    #[doc(hidden)]
     pub fn factory(&self) -> impl Fn(u64) -> Result<Vec<Lab>, RunError> + use<> {
         let setup = self.setup.clone();
         let run = self.edits();

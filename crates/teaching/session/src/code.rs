@@ -213,7 +213,6 @@ impl Session {
     }
 
     /// If the run needs a recording, moves the cursor to `moment` once that recording arrives.
-    #[doc(hidden)]
     pub fn seek_when_recorded(&mut self, moment: Time) {
         if self.window.is_none() && self.needs_recording() {
             self.opening = Some((moment.min(self.end()), 0));
@@ -269,7 +268,6 @@ impl Session {
     ///
     /// # Errors
     /// As [`Session::play`].
-    #[doc(hidden)]
     pub fn play_until_failure(&mut self, recorded: Recorded) -> Result<(), RunError> {
         self.opening = Some((Time::from_nanos(recorded.until), 0));
         self.play(recorded)?;
@@ -280,7 +278,6 @@ impl Session {
     }
 
     /// When the run's program failed, if it did.
-    #[doc(hidden)]
     pub fn failed_at(&self) -> Option<Time> {
         let last_recording = self.last_recording.as_ref()?;
         (last_recording.has_failed && last_recording.run == self.recorded_run())
@@ -289,7 +286,6 @@ impl Session {
 
     /// Whether a run may end where its program fails. It may not while a goal confines the
     /// timeline, because a goal needs the whole of its period.
-    #[doc(hidden)]
     pub fn can_end_early(&self) -> bool {
         self.window.is_none()
     }
@@ -299,7 +295,6 @@ impl Session {
     ///
     /// # Errors
     /// A command that is refused under the parameters.
-    #[doc(hidden)]
     pub fn like(&self, pane: usize, values: &Values) -> Result<Lab, RunError> {
         let lab = self.setup.start(&self.run, pane, values)?;
         let commands = self.lab(pane).commands().into_iter();

@@ -101,14 +101,12 @@ impl Session {
 
     /// Makes later changes to a [heavy](Lab::is_heavy) run return before the cursor is back in
     /// place, so that they do not block the page. Finish the seek with [`Session::settle`].
-    #[doc(hidden)]
     pub fn defer_seeking(&mut self) {
         self.defers_seeking = self.panes.iter().any(|pane| pane.lab.is_heavy());
     }
 
     /// Makes one change with seeking deferred even for a light run, since a setting may make it
     /// heavy.
-    #[doc(hidden)]
     pub fn deferring<R>(&mut self, change: impl FnOnce(&mut Self) -> R) -> R {
         let was_deferring = std::mem::replace(&mut self.defers_seeking, true);
         let result = change(self);
@@ -122,7 +120,6 @@ impl Session {
     }
 
     /// Whether seeking is deferred and the panes are still behind the cursor.
-    #[doc(hidden)]
     pub fn is_catching_up(&self) -> bool {
         self.is_deferring() && !self.is_settled()
     }
@@ -167,7 +164,6 @@ impl Session {
 
     /// Moves the cursor to just after the event that wrote one of a pane's trace entries, or else
     /// after all the events of that time.
-    #[doc(hidden)]
     pub fn seek_entry(&mut self, pane: usize, at: Time, entry: Option<u64>) {
         let Some(entry) = entry else {
             return self.return_to(at);

@@ -13,7 +13,6 @@ impl Session {
     ///
     /// # Errors
     /// A mistake in the design, or a system that takes none; nothing is changed then.
-    #[doc(hidden)]
     pub fn set_design(
         &mut self,
         panes: Panes,
@@ -30,7 +29,6 @@ impl Session {
     ///
     /// # Errors
     /// As [`Session::set_design`].
-    #[doc(hidden)]
     pub fn amend_design(
         &mut self,
         panes: Panes,

@@ -6,7 +6,6 @@ use crate::Session;
 
 impl Session {
     /// The same run at the same moment, with nothing to undo or redo.
-    #[doc(hidden)]
     #[must_use]
     pub fn duplicate(&self) -> Self {
         let panes = self.panes.iter().map(|pane| SessionPane {

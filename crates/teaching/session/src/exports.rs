@@ -282,7 +282,6 @@ impl Export {
     ///
     /// # Errors
     /// A pane that does not exist. [`Export::step`] reports the others of [`Export::new`].
-    #[doc(hidden)]
     pub fn of_results(
         session: &Session,
         pane: usize,
@@ -306,7 +305,6 @@ impl Export {
     ///
     /// # Errors
     /// A run that is too large for a file.
-    #[doc(hidden)]
     pub fn run_file(session: &Session, comparison: &SavedComparison) -> Result<Self, ExportError> {
         let work = Writer::Text(session.saved().to_file_with(comparison)?);
         Ok(Self { work })

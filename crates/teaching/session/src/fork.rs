@@ -50,7 +50,6 @@ fn merged(mut first: &[TimedCommand], mut second: &[TimedCommand]) -> Vec<TimedC
 
 impl Session {
     /// One pane of a run of this system, as a run of its own in normal form and without a cursor.
-    #[doc(hidden)]
     pub fn pane_run(&self, run: &Run, pane: usize) -> Option<Run> {
         let own_params = run.panes.get(pane).map_or(&[][..], |pane| &pane.set);
         let alone = Run {
@@ -68,7 +67,6 @@ impl Session {
     }
 
     /// The two runs of a [comparison](Self::is_compared), each as [a run of its own](Self::pane_run).
-    #[doc(hidden)]
     pub fn sides(&self) -> Option<[Run; 2]> {
         let run = self.is_compared().then(|| self.edits())?;
         Some([self.pane_run(&run, 0)?, self.pane_run(&run, 1)?])
@@ -78,7 +76,6 @@ impl Session {
     ///
     /// # Errors
     /// As [`Session::go_to`].
-    #[doc(hidden)]
     pub fn fork_into(&mut self, sides: &[Run; 2]) -> Result<(), RunError> {
         let [first, second] = sides
             .each_ref()
@@ -99,7 +96,6 @@ impl Session {
     }
 
     /// Whether both runs of a comparison have been given another program since it began.
-    #[doc(hidden)]
     pub fn has_new_program_since_fork(&self) -> bool {
         self.is_compared() && self.pane(0).title == NEW_PROGRAM_TITLES[0]
     }
@@ -184,7 +180,6 @@ impl Session {
     ///
     /// # Errors
     /// One of them does not.
-    #[doc(hidden)]
     pub fn check_panes(&self, panes: Panes) -> Result<(), RunError> {
         match panes {
             Panes::Only(pane) if pane >= self.panes.len() => Err(RunError::NoPane {

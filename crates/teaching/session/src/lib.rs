@@ -213,7 +213,6 @@ impl Session {
     }
 
     /// Replaces the lesson with one that differs only in its text.
-    #[doc(hidden)]
     pub fn reword(&mut self, lesson: Lesson) {
         self.setup.lesson = Some(Rc::new(lesson));
     }
@@ -396,7 +395,6 @@ impl Session {
     }
 
     /// Makes the timeline reach a moment, up to [`MAX_END`], unless it is confined.
-    #[doc(hidden)]
     pub fn extend_to(&mut self, moment: Time) {
         if self.window.is_none() && moment > self.end() {
             self.keep_until(moment);
@@ -404,7 +402,6 @@ impl Session {
     }
 
     /// Keeps the timeline extended to at least `moment`, even after a change that restarts the run.
-    #[doc(hidden)]
     pub fn keep_until(&mut self, moment: Time) {
         self.extended = self.extended.max(moment.min(MAX_END));
     }
@@ -419,7 +416,6 @@ impl Session {
 
     /// Undoes every extension of the timeline, unless a command lies in the extended part. A cursor
     /// beyond the new end wraps around, modulo the run's length.
-    #[doc(hidden)]
     pub fn retract(&mut self) {
         let length = self.duration().as_nanos();
         let is_needed = |placed: &Placed| placed.at.as_nanos() >= length;

@@ -8,7 +8,6 @@ use crate::{Session, playground};
 impl Session {
     /// Each pane's values in the step or scenario from which the reader's changes began; none for a
     /// pane that has no counterpart there.
-    #[doc(hidden)]
     pub fn original_values(&self) -> Vec<Option<Values>> {
         let original = self.original_settings();
         let values = |pane: usize| {
@@ -25,7 +24,6 @@ impl Session {
     }
 
     /// Whether any pane's values differ from its `original_values`.
-    #[doc(hidden)]
     pub fn has_changed_settings(&self) -> bool {
         let mut panes = self.panes.iter().zip(self.original_values());
         panes.any(|(pane, original)| original.is_some_and(|values| values != *pane.lab.values()))

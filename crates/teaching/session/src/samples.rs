@@ -150,7 +150,6 @@ impl Samples {
     }
 
     /// Begins with runs that need not belong to one session.
-    #[doc(hidden)]
     pub fn of_labs(panes: Vec<Lab>, every: Span) -> Self {
         Self {
             run: Run::default(),
@@ -186,7 +185,6 @@ impl Samples {
     }
 
     /// Takes the samples, leaving an empty table.
-    #[doc(hidden)]
     pub fn take_table(&mut self) -> Table {
         std::mem::take(&mut self.table)
     }

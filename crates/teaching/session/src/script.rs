@@ -74,7 +74,6 @@ impl Session {
     }
 
     /// A run's experiment with its parameters and commands in their normal form.
-    #[doc(hidden)]
     pub fn normalised_experiment(&self, run: &Run) -> Option<Run> {
         let (_, placed) = self.setup.build(run, &run.commands, 1).ok()?;
         Some(experiment(Run {

@@ -31,7 +31,6 @@ impl Session {
 
     /// The pane to watch while the current step plays. After a button, this is the pane that the
     /// next step follows. After an answer, it is the pane in which the question was asked.
-    #[doc(hidden)]
     pub fn playing_pane(&self) -> usize {
         let index = self.step_index();
         let looks_ahead = self.steps().get(index..index + 2).is_some_and(|pair| {
@@ -48,7 +47,6 @@ impl Session {
 
     /// The range of consecutive steps around `step` that show the results of the same seed and
     /// commands under different settings. Empty if `step` is not part of such a comparison.
-    #[doc(hidden)]
     pub fn compared_steps(&self, step: usize) -> Range<usize> {
         let is_compared_with_next = |index: usize| {
             let lesson = self.lesson()?;
@@ -83,7 +81,6 @@ impl Session {
     }
 
     /// The views of every pane at these steps' moments, apart from those that take long to reach.
-    #[doc(hidden)]
     pub fn results_of(&self, steps: Range<usize>) -> Vec<View> {
         let mut views = Vec::new();
         let mut budget = MAX_COMPARED_EVENTS;

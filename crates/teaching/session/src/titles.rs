@@ -57,7 +57,6 @@ impl Titles {
 impl Session {
     /// A pane's title and term, updated to describe its current run. They are empty if the system
     /// should supply the pane's name.
-    #[doc(hidden)]
     pub fn pane_title(&self, pane: usize) -> [Label; 2] {
         let titles = self.titles();
         if let Some(derived) = titles.as_ref().and_then(|titles| titles.derived.as_ref()) {
@@ -68,7 +67,6 @@ impl Session {
     }
 
     /// The run under the titles that the stage shows, for a story or a chart that is made of it.
-    #[doc(hidden)]
     pub fn titled_run(&self) -> Run {
         let mut run = self.run();
         // Leave a fork's stored titles as they are. A fork is recognised by its panes' ids, so its
@@ -82,7 +80,6 @@ impl Session {
     }
 
     /// The parameters in which the panes differ, or in which their author meant them to.
-    #[doc(hidden)]
     pub fn compared_params(&self) -> Vec<&'static ParamSpec> {
         let titles = self.titles();
         titles.map_or_else(Vec::new, |titles| titles.compared.clone())

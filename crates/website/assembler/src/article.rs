@@ -24,7 +24,6 @@ use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::{Diagnostic, Files};
 
 pub use page::Edition;
-#[doc(hidden)]
 pub use page::compact_svg;
 use parts::Part;
 

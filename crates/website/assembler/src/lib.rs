@@ -1,7 +1,5 @@
 //! The site assembler: everything that a course adds to the built page.
 //!
-//! **This crate is internal.** Its API may change in any release.
-//!
 //! An [`Assembly`] provides the compiled lessons immediately. Tapes (recorded program results),
 //! stills (lesson thumbnails) and articles take minutes to build for a whole course, so a [`Maker`]
 //! builds each on demand and keeps it in a [`Cache`].

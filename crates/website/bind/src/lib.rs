@@ -1,4 +1,4 @@
-//! Runs wasm-bindgen to generate a module's browser bindings. **This crate is internal.**
+//! Runs wasm-bindgen to generate a module's browser bindings.
 //!
 //! It takes longer to compile than all the rest of xtask, which therefore builds it as a separate
 //! program while the page is being compiled.

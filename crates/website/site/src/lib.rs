@@ -22,7 +22,6 @@ use sha2::{Digest as _, Sha256};
 
 pub use address::SiteAddress;
 pub use offline::SERVICE_WORKER;
-#[doc(hidden)]
 pub use room::BrokerAddress;
 pub use site::{INDEX, NOTICES, SOURCE, Site};
 

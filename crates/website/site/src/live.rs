@@ -111,7 +111,6 @@ impl Live {
 
     /// Makes a file that a page has requested. A browser keeps showing the old page until an
     /// article arrives, so if that takes noticeably long, the open pages show a status message.
-    #[doc(hidden)]
     pub fn making<T: Send>(&self, name: &str, work: impl FnOnce() -> T + Send) -> T {
         // Only articles need a status message; the stage shows its own while it waits for a tape.
         if !name.ends_with(INDEX) {

@@ -52,7 +52,6 @@ impl Site {
     ///
     /// # Errors
     /// Either is given, but the page has no live room.
-    #[doc(hidden)]
     pub fn set_room_defaults(
         &mut self,
         broker: Option<&BrokerAddress>,

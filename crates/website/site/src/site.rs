@@ -112,7 +112,6 @@ impl Site {
     }
 
     /// Like `file`, but also finds the articles that the site had when it was published.
-    #[doc(hidden)]
     pub fn former_file(&self, name: &str) -> Option<&[u8]> {
         let article = || self.former_articles.get(name).map(Vec::as_slice);
         self.file(name).or_else(article)
@@ -194,7 +193,6 @@ impl Site {
     }
 
     /// Looks up the files of its [preview](Self::preview), and has `make` supply those that it lacks.
-    #[doc(hidden)]
     pub fn preview_with<Make>(self, make: Make) -> impl Fn(&str) -> Option<Vec<u8>>
     where
         Make: Fn(&str) -> Option<Vec<u8>>,

@@ -36,7 +36,6 @@ pub fn engine() -> Python<'static> {
 }
 
 /// Like [`engine`], but can be shared between threads.
-#[doc(hidden)]
 pub struct SharedEngine;
 
 impl Engine for SharedEngine {

@@ -1,4 +1,4 @@
-//! Measurements of a run beyond its metrics. Internal: it may change in any release.
+//! Measurements of a run beyond its metrics.
 
 use faultline_runtime::Lab;
 use faultline_sim::Span;

@@ -1,4 +1,4 @@
-//! Measurements of a run beyond its metrics. Internal: it may change in any release.
+//! Measurements of a run beyond its metrics.
 
 use faultline_runtime::traffic::{Discipline, Percentiles};
 use faultline_runtime::{Lab, Scene};

@@ -16,13 +16,11 @@ pub const SPEC: CommandSpec = CommandSpec {
 
 impl DataCenter {
     /// Whether a parameter's value asks for a search for the capacity.
-    #[doc(hidden)]
     pub fn asks_for_search(spec: &ParamSpec, value: Value) -> bool {
         value == Value::Float(RATE_MAX) && Settings::PARAMS.contains(spec)
     }
 
     /// Whether a simulation is running that is neither a test nor a trial of a search.
-    #[doc(hidden)]
     pub fn can_change_rate(&self, settings: &Settings) -> bool {
         let is_running = self
             .attempts
@@ -32,7 +30,6 @@ impl DataCenter {
     }
 
     /// The latest simulation's rate, if the program chose a different rate from the parameter's.
-    #[doc(hidden)]
     pub fn programs_rate(&self, settings: &Settings) -> Option<f64> {
         let rate = self.attempts.last()?.rate;
         let is_programs_choice = rate != settings.fixed_rate().unwrap_or(settings.rate);

@@ -7,7 +7,7 @@ use super::log::Line;
 use super::process::{Node, id};
 use super::{Bully, leaders};
 
-/// The election of a leader after a period without one. Internal: it may change in any release.
+/// The election of a leader after a period without one.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Takeover {
@@ -89,7 +89,7 @@ fn is_settled(world: &World<Node>) -> bool {
         && world.in_flight().all(|flight| flight.message.is_ping())
 }
 
-/// A summary of the run's leadership. Internal: it may change in any release.
+/// A summary of the run's leadership.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Summary {

@@ -5,7 +5,7 @@ use faultline_sim::{Flight, Span, Status, World};
 use super::process::{Message, Node};
 use super::{Census, Gossip, live};
 
-/// The state of the last update. Internal: it may change in any release.
+/// The state of the last update.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Progress {
     /// No node has been updated.

@@ -6,7 +6,7 @@ use faultline_sim::Time;
 use super::picture::finish;
 use super::{Gossip, Progress};
 
-/// How the last update has spread. Internal: it may change in any release.
+/// How the last update has spread.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Summary {

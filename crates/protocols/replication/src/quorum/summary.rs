@@ -4,7 +4,6 @@ use faultline_runtime::{Lab, Scene};
 
 use super::Quorum;
 
-/// Internal: it may change in any release.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Summary {

@@ -21,7 +21,6 @@ impl Hash {
     }
 
     /// A hash of a numbered key that is cheap enough to compute for every request.
-    #[doc(hidden)]
     pub fn of_key(key: u64) -> Self {
         let mut digest = Fingerprint::new();
         Self(std::array::from_fn(|_| {
@@ -177,7 +176,6 @@ impl Placer {
     ///
     /// # Panics
     /// Under rendezvous hashing or a learner's router, which need the key itself.
-    #[doc(hidden)]
     pub fn owner(&self, hash: Hash) -> u32 {
         let n = self.nodes.len() as u32;
         match self.strategy {

@@ -1,5 +1,5 @@
 //! The totals of a run: how evenly the keys are spread, what the last change moved, and what other
-//! strategies would have moved. Internal: it may change in any release.
+//! strategies would have moved.
 
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Time};

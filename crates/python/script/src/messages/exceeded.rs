@@ -24,7 +24,6 @@ pub enum Exceeded {
 
 impl Exceeded {
     /// The limit that ended a program, if it is one of these.
-    #[doc(hidden)]
     pub fn of(cause: ErrorCause) -> Option<Self> {
         match cause {
             ErrorCause::Time => Some(Self::Time),

@@ -16,7 +16,6 @@ use crate::{HashRunner, Python, Source, meter, vm};
 
 impl Python<'_> {
     /// Runs a pane as the stage shows it, and records all that its program does.
-    #[doc(hidden)]
     pub fn trace(&self, request: &RecordingRequest, pane: usize, focus: Focus) -> RunTrace {
         let source = Source {
             name: self.name,
@@ -48,7 +47,6 @@ impl Python<'_> {
     }
 
     /// Traces the hash playground's function on one key, which is the last call.
-    #[doc(hidden)]
     pub fn trace_hash(&self, code: &str, key: &str) -> RunTrace {
         let mut specs = self.systems.iter().filter_map(|info| info.code.as_ref());
         let Some(spec) = specs.find(|spec| {
@@ -93,7 +91,6 @@ impl Python<'_> {
 
     /// Records all panes up to the instant at which the program first fails. Gives nothing if it
     /// does not fail, or fails at the start, in a batch or because of the engine.
-    #[doc(hidden)]
     pub fn record_until_error(&self, request: &RecordingRequest) -> Option<Recorded> {
         vm::exclusively(|| {
             let mut request = request.clone();

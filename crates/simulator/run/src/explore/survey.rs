@@ -7,7 +7,6 @@ use super::{Exploration, Plan};
 impl Exploration {
     /// Tries these schedules before any random ones. Every run goes on for `aftermath` once the
     /// time for faults is over, unless it has taken `events_max` events.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_survey(
         self,

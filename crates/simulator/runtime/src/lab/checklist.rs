@@ -74,7 +74,6 @@ impl Lab {
     /// Invariants count as exercised once a message has been delivered. If any "eventually"
     /// property counts the work that the system has done, some of that work must also have been
     /// done.
-    #[doc(hidden)]
     pub fn checklist(&self) -> Vec<ChecklistItem> {
         let work_done = self.running().work_done();
         let is_idle = work_done.contains(&Some(false)) && !work_done.contains(&Some(true));

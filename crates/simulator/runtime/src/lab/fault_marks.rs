@@ -158,7 +158,6 @@ impl<S: System> Scene<S> {
     /// Gives mutable access to the nodes' settings, to change them from now on. Charts mark the
     /// moment with `label`, except at time 0. Unlike a change to a node's memory, the change
     /// survives a crash.
-    #[doc(hidden)]
     pub fn reconfigure(&mut self, label: &str) -> &mut <S::Process as Process>::Config {
         let now = self.now();
         if now > Time::ZERO {

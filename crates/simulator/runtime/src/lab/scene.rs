@@ -78,7 +78,6 @@ impl<S: System> Scene<S> {
     }
 
     /// Derives the titles again, after a command has changed what they describe.
-    #[doc(hidden)]
     pub fn retitle(&mut self) {
         self.titles = self.system.titles(&self.world).map(Label::from);
     }

@@ -32,7 +32,6 @@ pub trait System: Clone + 'static {
 
     /// Tighter limits on the trace and the checkpoints, for a system whose ordinary runs have
     /// millions of events. A page also replays such a run over several frames.
-    #[doc(hidden)]
     const HEAVY: Option<Limits> = None;
 
     /// The system's entry in the catalogue.

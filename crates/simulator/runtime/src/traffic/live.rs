@@ -1,5 +1,4 @@
-//! Shared parts of the commands that change the traffic in mid-run. Internal: it may change in any
-//! release.
+//! Shared parts of the commands that change the traffic in mid-run.
 
 use faultline_sim::Span;
 use faultline_view::chart;

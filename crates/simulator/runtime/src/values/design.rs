@@ -74,7 +74,6 @@ pub fn names_near(specs: &[ParamSpec], unknown: &str) -> String {
 
 impl ParamSpec {
     /// Whether this is the studio's parameter, and not merely another of the same name.
-    #[doc(hidden)]
     pub fn is_design(&self) -> bool {
         self.name == DESIGN && self.help == HELP
     }
@@ -82,7 +81,6 @@ impl ParamSpec {
 
 impl SystemInfo {
     /// Whether its runs carry a design.
-    #[doc(hidden)]
     pub fn takes_design(&self) -> bool {
         self.params.first().is_some_and(ParamSpec::is_design)
     }
@@ -91,7 +89,6 @@ impl SystemInfo {
     ///
     /// # Errors
     /// As [`Values::parse`], or a mistake in the design.
-    #[doc(hidden)]
     pub fn values(
         &self,
         given: &[(impl AsRef<str>, impl AsRef<str>)],
@@ -112,7 +109,6 @@ impl SystemInfo {
     }
 
     /// Like [`Values::defaults`], but with the settings of the default design.
-    #[doc(hidden)]
     pub fn default_values(&self) -> Values {
         // Get the design reader by calling `start` rather than naming it, so that it is not linked
         // into programs that lack the studio.
@@ -128,7 +124,6 @@ impl SystemInfo {
 
 impl Values {
     /// A design with nothing overridden.
-    #[doc(hidden)]
     pub fn of_design(design: Arc<DesignParams>) -> Self {
         Self {
             specs: design.specs,
@@ -139,13 +134,11 @@ impl Values {
     }
 
     /// The design, without the settings that these values override.
-    #[doc(hidden)]
     pub fn design(&self) -> Option<&DesignParams> {
         self.design.as_deref()
     }
 
     /// The parameters that differ from what the design says, or else from their defaults.
-    #[doc(hidden)]
     pub fn overrides(&self) -> Vec<(String, String)> {
         self.differences_from(&match &self.design {
             Some(design) => Self::of_design(Arc::clone(design)),

@@ -11,7 +11,6 @@ const EVENTS_PER_ESTIMATE: u64 = 1_024;
 
 impl<M: Model> Timeline<M> {
     /// A fork that keeps no trace, for a caller that only reads states.
-    #[doc(hidden)]
     pub fn untraced(&self) -> Self {
         let mut fork = self.fork_with(Entries::new(0));
         fork.limits.entries = 0;
@@ -21,7 +20,6 @@ impl<M: Model> Timeline<M> {
 
     /// Like [`seek_within`](Self::seek_within), for a caller that reads no entries on the way. It
     /// saves time by not building entries that would be evicted before the seek ends.
-    #[doc(hidden)]
     pub fn skip_within(&mut self, time: Time, max_events: u64) -> Progress {
         let destination = Destination::Time(time);
         self.restore_if_needed(destination);

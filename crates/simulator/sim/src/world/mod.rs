@@ -156,7 +156,6 @@ impl<P: Process> World<P> {
     }
 
     /// Mutable access to the settings. Earlier checkpoints keep theirs.
-    #[doc(hidden)]
     pub fn config_mut(&mut self) -> &mut P::Config {
         Arc::make_mut(&mut self.core.config)
     }

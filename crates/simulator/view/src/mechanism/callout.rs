@@ -128,7 +128,6 @@ impl Pen<'_> {
 
     /// Removes the callout of the node centred at a point, for a diagram that labels that node
     /// itself.
-    #[doc(hidden)]
     pub fn withdraw_callout(&mut self, center: Point) {
         self.callouts.retain(|callout| {
             callout.action.is_some() || callout.around.center().distance(center) > 0.5

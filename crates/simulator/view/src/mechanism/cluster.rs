@@ -29,7 +29,6 @@ impl Pen<'_> {
     }
 
     /// Lets a click on the line of a partition heal it.
-    #[doc(hidden)]
     pub fn heal_target(&mut self, from: Point, to: Point) {
         if self.shows(FAULT_BUTTONS) {
             let bounds = Bounds::Line { from, to };

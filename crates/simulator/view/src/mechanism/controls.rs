@@ -9,7 +9,6 @@ use crate::panel::Tone;
 pub const CONTROLS: &str = "controls";
 /// The name of the diagram part that contains the controls which add a command, such as *Heal*. A
 /// question hides them, because they would change the run that it asks about.
-#[doc(hidden)]
 pub const FAULT_BUTTONS: &str = "fault-buttons";
 
 impl Pen<'_> {

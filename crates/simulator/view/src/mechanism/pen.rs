@@ -245,7 +245,6 @@ impl<'a> Pen<'a> {
 
     /// Draws text on an opaque background, for places where a link, a message or a partition may
     /// pass beneath it.
-    #[doc(hidden)]
     pub fn opaque_text(&mut self, content: &str, at: Point, style: TextStyle) -> Rect {
         let half = style.width(content) / 2.0;
         let middle = match style.anchor {

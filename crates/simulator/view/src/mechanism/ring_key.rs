@@ -1,4 +1,4 @@
-//! The key that a reader moves round a hash ring. Internal: it may change in any release.
+//! The key that a reader moves round a hash ring.
 
 use super::{CONTROLS, Pen};
 use crate::display::{Bounds, Point, TargetKind};
@@ -33,14 +33,12 @@ pub struct FoundKey {
 impl Pen<'_> {
     /// Whether the picture is on an interactive page. Only such a page sets a hint, so the hint
     /// serves as the test.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_interactive(&self) -> bool {
         self.shows(CONTROLS) && !self.focus.hint.is_empty()
     }
 
     /// Lets the reader drag the key at a point round the centre of its ring.
-    #[doc(hidden)]
     pub fn ring_key(&mut self, at: Point, ring_center: Point) {
         if !self.is_interactive() {
             return;

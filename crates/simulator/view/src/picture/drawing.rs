@@ -50,7 +50,6 @@ impl Drawing {
 }
 
 /// An empty block with a minimum width and height, as multiples of the font size.
-#[doc(hidden)]
 pub fn strut(width: f32, height: f32) -> Block {
     let [width, height] = [width, height].map(|length| (length * FONT_SIZE / SCALE_MIN).max(1.0));
     drawing(width, height, |_| {})
@@ -58,7 +57,6 @@ pub fn strut(width: f32, height: f32) -> Block {
 
 /// Gives a block a minimum height, as a multiple of the font size. With less room than that, an
 /// enclosing `either` uses its next alternative.
-#[doc(hidden)]
 pub fn with_least_height(block: Block, height: f32) -> Block {
     row([block.wide(1.0).high(1.0), strut(0.0, height)]).gap(0.0)
 }

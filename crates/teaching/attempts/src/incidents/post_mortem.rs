@@ -8,15 +8,10 @@ use serde::{Deserialize, Serialize};
 pub struct PostMortem {
     /// The real times, each with what happened.
     pub timeline: Vec<(String, String)>,
-    #[doc(hidden)]
     pub modelled_on: String,
-    #[doc(hidden)]
     pub source: Link,
-    #[doc(hidden)]
     pub simplified: Vec<String>,
-    #[doc(hidden)]
     pub invented: Vec<String>,
-    #[doc(hidden)]
     pub lessons: Vec<Link>,
 }
 

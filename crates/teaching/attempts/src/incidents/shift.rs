@@ -178,7 +178,6 @@ impl Shift {
     /// Takes an extra sample at a lab's cursor. The checklist and the nodes' facts are read at the
     /// cursor, so without it they would disagree with the alert and the charts whenever time stops
     /// between two samples.
-    #[doc(hidden)]
     pub fn measure_at_cursor(&mut self, lab: &Lab) {
         if self.sample_at(lab.now()).at != lab.now() {
             let (moves, _): (Vec<_>, Vec<_>) = self.incident.actions_in(lab).into_iter().unzip();

@@ -71,7 +71,6 @@ impl Curves {
     /// Makes the sweep *fit* its commands: where a point changes the cluster's size, they are
     /// adapted to the nodes that it then has. This suits the commands of a lesson or a scenario,
     /// but not a user's own, which mean exactly the nodes that they name.
-    #[doc(hidden)]
     pub fn fit_commands(&mut self) {
         self.fitted = vec![vec![OnceLock::new(); self.stops.len()]; self.plan.lines.len()];
     }

@@ -24,19 +24,12 @@ const MAX_CAPTION: usize = 400;
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Plan {
     /// The base run. Its seed is the sweep's first seed, and the metric is read at its cursor.
-    #[doc(hidden)]
     pub run: Run,
-    #[doc(hidden)]
     pub seeds: u64,
-    #[doc(hidden)]
     pub param: String,
-    #[doc(hidden)]
     pub values: Vec<String>,
-    #[doc(hidden)]
     pub metric: String,
-    #[doc(hidden)]
     pub lines: Vec<Variant>,
-    #[doc(hidden)]
     pub style: Style,
 }
 
@@ -83,7 +76,6 @@ pub struct StepSweep {
 }
 
 impl StepSweep {
-    #[doc(hidden)]
     pub fn new(step: String, plan: Plan) -> Self {
         Self { step, plan }
     }
@@ -275,7 +267,6 @@ impl Plan {
     }
 
     /// Finds whatever is wrong without running anything. A plan from a link may hold anything.
-    #[doc(hidden)]
     pub fn check(&self, system: &SystemInfo) -> Result<(), SweepError> {
         if self.run.system != system.name {
             return Err(SweepError(format!("the sweep is not of {}", system.name)));

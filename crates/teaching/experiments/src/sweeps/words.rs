@@ -120,7 +120,6 @@ impl Curves {
         }
     }
 
-    #[doc(hidden)]
     pub fn y_label(&self) -> String {
         match self.plan.style.y.label.as_str() {
             "" => metric_label(&self.plan.metric, self.metric_unit()),
@@ -190,7 +189,6 @@ impl Curves {
     }
 
     /// A metric's value in the unit of the chart.
-    #[doc(hidden)]
     pub fn scaled(&self, value: f64) -> f64 {
         value * self.plan.style.scale.unwrap_or(1.0)
     }

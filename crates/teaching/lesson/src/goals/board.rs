@@ -34,13 +34,11 @@ pub struct Board {
     /// A mistake by the goal's author that this attempt has revealed.
     pub flaw: Option<String>,
     /// The decision that the question is about, with its answer.
-    #[doc(hidden)]
     pub decision: Option<Decision>,
 }
 
 /// A decision with its answers, for a presenter.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct Decision {
     /// The number of earlier decisions.
     pub index: usize,
@@ -71,7 +69,6 @@ pub struct Line {
 }
 
 impl Line {
-    #[doc(hidden)]
     pub fn new(says: String, shows: String, mark: Mark) -> Self {
         Self { says, shows, mark }
     }
@@ -91,7 +88,6 @@ pub enum Mark {
 }
 
 impl Mark {
-    #[doc(hidden)]
     pub fn of(is_met: bool) -> Self {
         if is_met { Self::Met } else { Self::Missed }
     }
@@ -119,7 +115,6 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    #[doc(hidden)]
     pub fn new(is_won: bool, heading: String, reason: String) -> Self {
         Self {
             is_won,

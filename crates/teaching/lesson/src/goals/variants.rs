@@ -65,13 +65,11 @@ impl Goal {
         Some((terms, terms.variants.as_ref()?))
     }
 
-    #[doc(hidden)]
     pub fn has_variants(&self) -> bool {
         self.variation().is_some()
     }
 
     /// Whether a run with this seed is one of its variants.
-    #[doc(hidden)]
     pub fn is_variant(&self, seed: u64) -> bool {
         self.has_variants() && SEEDS.contains(&seed)
     }
@@ -80,7 +78,6 @@ impl Goal {
     ///
     /// # Errors
     /// The variant cannot be drawn.
-    #[doc(hidden)]
     pub fn start_of(&self, session: &dyn GoalSession) -> Result<Run, String> {
         let seed = session.seed();
         if !self.is_variant(seed) {
@@ -105,7 +102,6 @@ impl Goal {
     ///
     /// # Errors
     /// It cannot be played, or is won by always giving the same answer.
-    #[doc(hidden)]
     pub fn variant(
         self: &Rc<Self>,
         session: &dyn GoalSession,
@@ -119,7 +115,6 @@ impl Goal {
     ///
     /// # Errors
     /// The variants have a flaw, or too few of them are fair.
-    #[doc(hidden)]
     pub fn next_variant(
         self: &Rc<Self>,
         session: &dyn GoalSession,

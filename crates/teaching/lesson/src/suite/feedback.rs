@@ -40,7 +40,6 @@ impl Feedback {
     }
 
     /// The code for a scenario's name, what was expected and what was found.
-    #[doc(hidden)]
     pub fn link_code(texts: [&str; 3]) -> Option<String> {
         let stored: Stored = texts.map(|text| shortened(text, CHARS_MAX));
         encode(&stored).ok()

@@ -121,7 +121,6 @@ pub struct Evidence {
 
 impl Failure {
     /// A sort key for the failure's severity; lower is more serious.
-    #[doc(hidden)]
     pub fn rank(&self) -> (bool, Kind) {
         (self.verdict != Verdict::Failed, self.kind)
     }

@@ -104,14 +104,12 @@ impl Case {
     }
 
     /// Whether another case has the same parameters and the same commands in the same order.
-    #[doc(hidden)]
     pub fn differs_only_in_timing(&self, other: &Self) -> bool {
         let texts = |case: &Self| case.commands().into_iter().map(|command| command.text);
         self.params == other.params && texts(self).eq(texts(other))
     }
 
     /// The nodes that its random faults are aimed at.
-    #[doc(hidden)]
     pub fn nemesis_targets(&self) -> &[String] {
         self.nemesis.as_ref().map_or(&[], Nemesis::targets)
     }

@@ -110,7 +110,6 @@ impl Testing {
     }
 
     /// Makes the runs that decide the results, but not the runs that only look for advice.
-    #[doc(hidden)]
     pub fn decide(&mut self, runner: &dyn Runner) -> Report {
         while self.shrink(runner) || self.test(runner) {}
         Report {

@@ -16,7 +16,6 @@ impl Session {
     ///
     /// # Errors
     /// The cluster lacks the nodes to do what the label says; nothing is changed then.
-    #[doc(hidden)]
     pub fn act_adjusted(&mut self, panes: Panes, action: &Action) -> Result<Span, RunError> {
         let Some(lesson) = self.lesson().filter(|_| action.run.is_none()) else {
             return self.act_in(panes, action);

@@ -11,7 +11,6 @@ const MAX_DESCRIBED: usize = 2;
 const MAX_QUOTED_CHARS: usize = 40;
 
 /// The side effects of a change of settings.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Adjusted {
     pub(super) changes: Vec<Change>,

@@ -27,7 +27,6 @@ pub(super) struct Authored {
 
 impl Session {
     /// Whether every command comes from the lesson or a scenario, and none from the user.
-    #[doc(hidden)]
     pub fn has_only_scripted_commands(&self) -> bool {
         let authored = self.authored_runs();
         let is_scripted = |pane: &PaneRun| {

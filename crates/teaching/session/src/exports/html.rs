@@ -99,7 +99,6 @@ pub fn sentence(step: &Step) -> String {
 }
 
 /// Like [`sentence`], for part of a narration.
-#[doc(hidden)]
 pub fn marked(text: &[Inline]) -> String {
     let rendered = text.iter().map(|part| match part {
         Inline::Strong(words) => element("mark", &inlines(words)),
@@ -181,7 +180,6 @@ pub fn stage(session: &Session, stage_size: Size) -> String {
 }
 
 /// Like [`stage`], for given views of the session's panes and with given highlights.
-#[doc(hidden)]
 pub fn results(session: &Session, views: &[View], marks: &[String], stage_size: Size) -> String {
     let Size { width, height, .. } = stage_size;
     let count = views.len() as f32;

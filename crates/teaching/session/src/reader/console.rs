@@ -107,7 +107,6 @@ impl Console {
 
     /// A console for a host that cannot take input while a script prints, and so must not be
     /// blocked by a script that its guide leaves running.
-    #[doc(hidden)]
     pub fn for_blocking_input() -> Self {
         Self {
             detaches_background: true,
@@ -116,13 +115,11 @@ impl Console {
     }
 
     /// Sets whether the host has more lines queued, in which case no script may print for ever.
-    #[doc(hidden)]
     pub fn set_has_more_input(&mut self, has_more: bool) {
         self.detaches = has_more;
     }
 
     /// Whether `exit` would leave a program that runs in the simulation, and not the terminal.
-    #[doc(hidden)]
     pub fn has_program_to_exit(session: &Session) -> bool {
         let exit = CommandLine {
             text: "exit".into(),
@@ -149,14 +146,12 @@ impl Console {
 
     /// Whether virtual time has to advance for the console to make progress. A script that runs an
     /// experiment needs none, because its run is staged with the cursor already at the end.
-    #[doc(hidden)]
     pub fn needs_time(&self) -> bool {
         let prints = self.running.as_ref().map(|running| &running.prints);
         self.is_busy() && !matches!(prints, Some(Activity::Prints(Prints::Experiment(..))))
     }
 
     /// If a script has replaced the run since the last call, returns what kind of run it staged.
-    #[doc(hidden)]
     pub fn take_staged(&mut self) -> Option<Staged> {
         self.staged.take()
     }

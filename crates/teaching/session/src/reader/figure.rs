@@ -121,7 +121,6 @@ impl Figure {
 
     /// Like [`Figure::playground`], for the run that [`Figure::open`] gives, whose cluster the
     /// value may resize.
-    #[doc(hidden)]
     pub fn playground_in(
         &self,
         system: &'static SystemInfo,

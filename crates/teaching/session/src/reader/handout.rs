@@ -53,7 +53,6 @@ pub fn worksheet_with_goals(
 ///
 /// An instructor may ask about anything that the first step does not show, so the picture must not
 /// show more than that step. It is omitted unless the session is at the first step.
-#[doc(hidden)]
 pub fn edited_worksheet(
     lesson: &Lesson,
     session: &Session,

@@ -107,55 +107,46 @@ impl Address {
     }
 
     /// Makes an embedded stage show its step's text.
-    #[doc(hidden)]
     pub fn with_text(address: &str) -> String {
         format!("{address}&text")
     }
 
     /// Whether a fragment asks for the step's text.
-    #[doc(hidden)]
     pub fn has_text(fragment: &str) -> bool {
         part_of(fragment, "text") == Some("")
     }
 
     /// The fragment that plays one goal, alone, in a frame of its lesson's article.
-    #[doc(hidden)]
     pub fn of_goal_in_article(slug: &str, id: &str) -> String {
         Self::of_step(slug, id) + "&embed&article"
     }
 
     /// Whether a fragment plays a goal inside an article, as written by `of_goal_in_article`.
-    #[doc(hidden)]
     pub fn is_in_article(fragment: &str) -> bool {
         part_of(fragment, "article") == Some("")
     }
 
     /// The id of the path with which a fragment opens the course page.
-    #[doc(hidden)]
     pub fn path_in(fragment: &str) -> Option<&str> {
         part_of(fragment, "path=")
     }
 
     /// The fragment that opens the course page with one of the course's learning paths selected.
-    #[doc(hidden)]
     pub fn of_path(id: &str) -> String {
         format!("#/?path={id}")
     }
 
     /// Whether a fragment opens the course page at its search field.
-    #[doc(hidden)]
     pub fn is_search(fragment: &str) -> bool {
         fragment.trim_start_matches('#') == &menu::SEARCH.address[1..]
     }
 
     /// Whether a fragment opens the editor, with the id of a saved copy if it names one.
-    #[doc(hidden)]
     pub fn editor_in(fragment: &str) -> Option<&str> {
         Some(part_of(fragment, "edit")?.trim_start_matches('='))
     }
 
     /// The code of the edited copy in this address.
-    #[doc(hidden)]
     pub fn edits(&self) -> Option<&str> {
         match self {
             Address::Lesson { story, .. } => story
@@ -167,7 +158,6 @@ impl Address {
 
     /// The same address, but opening the edited copy of the lesson that `code` encodes. It is
     /// unchanged if there is no code.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_edits(mut self, code: Option<&str>) -> Address {
         if let (Address::Lesson { story, .. }, Some(code)) = (&mut self, code) {

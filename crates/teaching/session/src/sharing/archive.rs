@@ -23,7 +23,6 @@ impl Story {
     }
 
     /// Like [`Story::from_archive`], but also returns the lesson, which has the remaining texts.
-    #[doc(hidden)]
     pub fn with_lesson_from_archive(
         picked: &[(String, Vec<u8>)],
         course: &Course,

@@ -66,7 +66,6 @@ impl Illustration {
 impl Article {
     /// Everything that the article's illustrations depend on, for use in a cache key. It leaves out
     /// Faultline's own code and any withheld programs.
-    #[doc(hidden)]
     pub fn illustration_inputs(&self, files: &Files) -> Vec<u8> {
         let folder = format!("{}/", self.lesson.slug);
         let sources = files.iter().filter(|(path, _)| {
@@ -92,7 +91,6 @@ impl Article {
     }
 
     /// The results of [`Self::illustrate`], encoded for the cache.
-    #[doc(hidden)]
     pub fn illustrations(&self) -> Vec<u8> {
         encoded(&Vec::from_iter(
             self.parts.iter().filter_map(Illustration::of),
@@ -101,7 +99,6 @@ impl Article {
 
     /// This article with the stored illustrations of an article that had the same inputs; `None` if
     /// they are damaged.
-    #[doc(hidden)]
     pub fn with_illustrations(&self, stored: &[u8]) -> Option<Self> {
         let stored: Vec<Illustration> = postcard::from_bytes(stored).ok()?;
         let mut article = self.clone();

@@ -143,7 +143,6 @@ fn paint_node(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
 
 impl Pen<'_> {
     /// A node's shape alone, hatched if it has crashed. `half` is half its width and height.
-    #[doc(hidden)]
     pub fn node_shape(
         &mut self,
         node: &TopologyNode,

@@ -17,7 +17,6 @@ use crate::Session;
 const WATCH_DURATION: Span = Span::from_secs(4);
 
 /// A run with which a guide's script has replaced the one on the stage.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Staged {
     /// A cluster for the next steps to work on.

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::clock;
 use super::faults::{
-    Fault, Inspected, check_in_flight, delay_ms, has_python_nodes, to_message, to_node,
+    FaultButton, Inspected, check_in_flight, delay_ms, has_python_nodes, to_message, to_node,
 };
 use super::intent::{Intent, Selected, Workspace};
 use super::network;
@@ -188,14 +188,14 @@ fn missing(workspace: &Workspace) -> El {
         .child(el("p").text("It does not exist at this point in the run."))
 }
 
-fn buttons(workspace: &Workspace, faults: &[Fault]) -> El {
+fn buttons(workspace: &Workspace, faults: &[FaultButton]) -> El {
     el("div")
         .class("fault-buttons")
         .children(faults.iter().map(|fault| fault_button(workspace, fault)))
 }
 
 /// A fault's button. When the fault is not possible, the button stays focusable and explains why.
-fn fault_button(workspace: &Workspace, fault: &Fault) -> El {
+fn fault_button(workspace: &Workspace, fault: &FaultButton) -> El {
     let intent = match &fault.command {
         Ok(text) => Intent::Place {
             at: None,

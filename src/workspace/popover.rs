@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::faults::{self, Fault, Inspected};
+use super::faults::{self, FaultButton, Inspected};
 use super::intent::{Intent, Selected, Workspace};
 use super::panel::Panel;
 use crate::app::dom;
@@ -148,7 +148,7 @@ fn move_focus(event: KeyboardEvent) {
     }
 }
 
-fn for_node(workspace: &Workspace, node: &NodeReport) -> Vec<Fault> {
+fn for_node(workspace: &Workspace, node: &NodeReport) -> Vec<FaultButton> {
     let [crash, restart, restart_empty, pause, resume] = faults::to_node(node);
     let mut items = match node.status {
         NodeStatus::Up => vec![crash, pause, isolate(workspace, node)],
@@ -164,13 +164,13 @@ fn for_node(workspace: &Workspace, node: &NodeReport) -> Vec<Fault> {
 
 /// Cuts a node off from all others, keeping any partition among them; or heals the network if it
 /// is cut off already.
-fn isolate(workspace: &Workspace, node: &NodeReport) -> Fault {
+fn isolate(workspace: &Workspace, node: &NodeReport) -> FaultButton {
     let (names, parts) = workspace.player.read(|session| {
         let lab = session.lab(workspace.selected.pane);
         (lab.node_names(), lab.network().parts)
     });
     if parts.iter().any(|part| *part == [node.name.clone()]) {
-        return Fault::new("Heal the partition", "J", Ok(()), "heal".to_owned());
+        return FaultButton::new("Heal the partition", "J", Ok(()), "heal".to_owned());
     }
     let command = if parts.is_empty() {
         partition_command(&names, |index| names[index] == node.name).map_err(|why| why.0)
@@ -185,21 +185,21 @@ fn isolate(workspace: &Workspace, node: &NodeReport) -> Fault {
         }
         Ok(command)
     };
-    Fault {
+    FaultButton {
         label: "Isolate",
         key: "",
         command,
     }
 }
 
-fn for_message(workspace: &Workspace, message: &MessageReport) -> Vec<Fault> {
+fn for_message(workspace: &Workspace, message: &MessageReport) -> Vec<FaultButton> {
     let [drop, duplicate] = faults::to_message(message);
     let (label, verb) = if workspace.is_held(message) {
         ("Deliver now", "deliver")
     } else {
         ("Hold back", "hold")
     };
-    let hold = Fault::new(
+    let hold = FaultButton::new(
         label,
         "",
         faults::check_in_flight(message),

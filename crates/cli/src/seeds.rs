@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use crate::execute::execute;
 use crate::failure::Failure;
-use crate::output::seeds::{Pane, Summaries, Sweep};
+use crate::output::seeds::{OverSeeds, Pane, Summaries};
 use crate::output::{self, Plain};
 use crate::parallel::in_parallel;
 use crate::verdict::has_passed;
@@ -113,7 +113,7 @@ pub fn command(
             }
         })
         .collect::<Vec<_>>();
-    let sweep = Sweep {
+    let sweep = OverSeeds {
         system,
         seeds,
         end: Time::from_nanos(run.at),

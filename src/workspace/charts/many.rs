@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_experiments::sweeps::statistics::{Histogram, Summary};
-use faultline_experiments::sweeps::{EarlyEnds, SeedResult, Sweep, metrics};
+use faultline_experiments::sweeps::{EarlyEnds, SeedResult, SeedRuns, metrics};
 use faultline_page::metrics::chart_data::short;
 use faultline_page::metrics::names;
 use faultline_page::panes;
@@ -73,7 +73,7 @@ enum Executor {
     #[default]
     NotStarted,
     /// This page.
-    Page(Sweep),
+    Page(SeedRuns),
     /// The engine, with its results so far. Dropping the handle stops it.
     Engine(Vec<SeedResult>, Option<Seeds>),
 }
@@ -248,7 +248,7 @@ impl Work {
                 };
                 Executor::Engine(Vec::new(), Some(Seeds::new(first, runs, notify)))
             }
-            None => Executor::Page(Sweep::new(session, 1..=runs, until)),
+            None => Executor::Page(SeedRuns::new(session, 1..=runs, until)),
         };
         Self {
             executor,

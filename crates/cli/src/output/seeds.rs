@@ -15,7 +15,7 @@ use crate::failure::Failure;
 use crate::seeds::Seeds;
 
 /// A run over many seeds.
-pub struct Sweep {
+pub struct OverSeeds {
     /// The system's name.
     pub system: &'static str,
     /// The range of seeds.
@@ -74,14 +74,14 @@ struct NamedPane<'a> {
 }
 
 /// Writes a sweep.
-pub fn write(sweep: &Sweep, format: Plain, out: &mut dyn Write) -> Result<(), Failure> {
+pub fn write(sweep: &OverSeeds, format: Plain, out: &mut dyn Write) -> Result<(), Failure> {
     match format {
         Plain::Json => json::line(&report(sweep), out),
         Plain::Text => Ok(write_text(sweep, out)?),
     }
 }
 
-fn report(sweep: &Sweep) -> Report<'_> {
+fn report(sweep: &OverSeeds) -> Report<'_> {
     let panes = if sweep.panes.len() > 1 {
         sweep.panes.as_slice()
     } else {
@@ -138,8 +138,8 @@ fn as_map<S: Serializer>(metrics: &Summaries, serializer: S) -> Result<S::Ok, S:
     map.end()
 }
 
-fn write_text(sweep: &Sweep, out: &mut dyn Write) -> io::Result<()> {
-    let Sweep {
+fn write_text(sweep: &OverSeeds, out: &mut dyn Write) -> io::Result<()> {
+    let OverSeeds {
         system,
         seeds,
         end,

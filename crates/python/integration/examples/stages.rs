@@ -13,7 +13,7 @@ use std::{env, fs};
 use faultline_assembler::{Cache, Maker};
 use faultline_compiler::course_files::disk::FileSystem;
 use faultline_compiler::screens::{self, Canvas, SCREENS};
-use faultline_compiler::{Scene, goals_of, lint_scenes};
+use faultline_compiler::{StepPicture, goals_of, lint_pictures};
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Course, plain};
 use faultline_session::Session;
@@ -45,9 +45,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut sheets = Vec::new();
     let mut steps = Vec::new();
     let files = lesson_files(slug)?;
-    let mut watch = |scene: &Scene| {
-        let session = scene.session;
-        steps.push(step_tiles(scene, theme));
+    let mut watch = |picture: &StepPicture| {
+        let session = picture.session;
+        steps.push(step_tiles(picture, theme));
         if let Some(lesson) = session.lesson().filter(|_| session.step_index() == 0) {
             for goal in goals_of(&files, lesson) {
                 for problem in
@@ -64,7 +64,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         sheets.push((format!("{name}.svg"), stages_sheet(session, theme)));
         sheets.push((format!("{name}-motion.svg"), motion_sheet(session, theme)));
     };
-    let diagnostics = lint_scenes(&files, Some(&engine), &mut watch);
+    let diagnostics = lint_pictures(&files, Some(&engine), &mut watch);
     for problem in diagnostics
         .iter()
         .filter(|problem| problem.file.starts_with(slug) || !problem.file.contains('/'))
@@ -114,10 +114,10 @@ fn lesson_files(slug: &str) -> Result<Files, Box<dyn Error>> {
 }
 
 /// A step's text, then its picture on a laptop and on a phone.
-fn step_tiles(scene: &Scene, theme: &Theme) -> Vec<(Size, String)> {
-    let mut tiles = Vec::from_iter(caption(scene.session));
-    for screen in scene.screens() {
-        let (size, canvases) = scene.paint(&screen);
+fn step_tiles(picture: &StepPicture, theme: &Theme) -> Vec<(Size, String)> {
+    let mut tiles = Vec::from_iter(caption(picture.session));
+    for screen in picture.screens() {
+        let (size, canvases) = picture.paint(&screen);
         tiles.push((size, tile(&canvases, theme)));
     }
     tiles

@@ -12,7 +12,7 @@ use faultline_systems::text::readable;
 use crate::draft::Draft;
 use crate::figures::undrawn_numbers;
 use crate::painted::{Contents, Painted};
-use crate::scene::Scene;
+use crate::step_picture::StepPicture;
 
 /// The lead-in is painted at its start, and at the end of each of this many equal intervals.
 const INTERVALS: u64 = 4;
@@ -43,12 +43,12 @@ pub(crate) fn check(draft: &Draft, mut session: Session, diagnostics: &mut Diagn
     for interval in 0..=INTERVALS {
         let elapsed = to.since(from).as_nanos() / INTERVALS * interval;
         session.seek(Time::from_nanos(from.as_nanos() + elapsed), u64::MAX);
-        let scene = Scene {
+        let picture = StepPicture {
             session: &session,
             goal: None,
             sweep: None,
         };
-        let painted = Painted::of(&scene);
+        let painted = Painted::of(&picture);
         problems.extend(
             visible
                 .iter()
@@ -77,7 +77,7 @@ fn problem(sentence: &[Inline], entry: &StepEntry, painted: &Painted) -> Option<
         say: sentence.to_vec(),
         ..Step::default()
     };
-    let session = painted.scene.session;
+    let session = painted.picture.session;
     let shows_program = session.lesson().is_some_and(Lesson::shows_program);
     let is_missing = |bold: &String| {
         let is_highlighted = |contents: &Contents| contents.highlighted.contains(bold);

@@ -34,10 +34,10 @@ mod play;
 mod practice;
 mod protocol;
 mod questions;
-mod scene;
 pub mod screens;
 mod selection;
 mod sliders;
+mod step_picture;
 mod still;
 pub mod stops;
 mod suites;
@@ -63,9 +63,9 @@ pub use goals::{
     incident::{incident_of, incidents_about},
 };
 pub use practice::practice_of;
-pub use scene::Scene;
 pub use selection::Selection;
 pub use sliders::{as_shown, offered_slider, sentences_at_stops};
+pub use step_picture::StepPicture;
 pub use still::still;
 pub use sweeps::sweeps_of;
 pub use withheld::{is_withheld, withhold};
@@ -83,14 +83,14 @@ pub fn compile(files: &Files) -> Result<Course, Vec<Diagnostic>> {
 /// playing each lesson's steps in order. Lessons with code are played only if `engine` is given.
 /// Wherever the learner must write code, the starter code must fail and the solution must pass.
 pub fn lint(files: &Files, engine: Option<&dyn Engine>) -> Vec<Diagnostic> {
-    lint_scenes(files, engine, &mut |_| {})
+    lint_pictures(files, engine, &mut |_| {})
 }
 
 /// [`lint`], calling back with the picture of every step that it plays.
-pub fn lint_scenes(
+pub fn lint_pictures(
     files: &Files,
     engine: Option<&dyn Engine>,
-    watch: &mut dyn FnMut(&Scene),
+    watch: &mut dyn FnMut(&StepPicture),
 ) -> Vec<Diagnostic> {
     let selection = Selection::new(files.clone(), Files::new());
     lint_lessons(&selection, &|_| true, engine, watch)
@@ -137,7 +137,9 @@ impl Selection {
         engine: Option<&dyn Engine>,
         watch: &mut dyn FnMut(&Session),
     ) -> Vec<Diagnostic> {
-        lint_lessons(self, is_wanted, engine, &mut |scene| watch(scene.session))
+        lint_lessons(self, is_wanted, engine, &mut |picture| {
+            watch(picture.session)
+        })
     }
 }
 
@@ -145,7 +147,7 @@ fn lint_lessons(
     selection: &Selection,
     is_wanted: &dyn Fn(&str) -> bool,
     engine: Option<&dyn Engine>,
-    watch: &mut dyn FnMut(&Scene),
+    watch: &mut dyn FnMut(&StepPicture),
 ) -> Vec<Diagnostic> {
     let mut diagnostics = Diagnostics::default();
     // The lessons are played as their authors wrote them.
@@ -158,9 +160,9 @@ fn lint_lessons(
         if !diagnostics.any_in(&draft.lesson.slug) {
             let charts = sweeps::prove(&selection.files, &draft.lesson, engine, &mut diagnostics);
             let mut step_runs = Vec::new();
-            let watch = &mut |scene: &Scene| {
-                step_runs.push(scene.session.run());
-                watch(scene);
+            let watch = &mut |picture: &StepPicture| {
+                step_runs.push(picture.session.run());
+                watch(picture);
             };
             play::play(&course, draft, &charts, engine, watch, &mut diagnostics);
             goals::prove(

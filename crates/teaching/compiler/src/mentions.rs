@@ -17,7 +17,7 @@ pub(crate) fn visible_text(step: &Step) -> String {
 
 /// Reports names in the text that the picture does not show, and headlines that repeat a title.
 pub(crate) fn problems(lesson: &Lesson, painted: &Painted) -> Vec<String> {
-    let session = painted.scene.session;
+    let session = painted.picture.session;
     let index = session.step_index();
     let step = &lesson.steps[index];
     let shows_program = lesson.shows_program_at(index) || lesson.is_coding_step(index);

@@ -4,8 +4,8 @@ use faultline_view::View;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::TargetKind;
 
-use crate::scene::{Scene, texts};
 use crate::screens::{self, Screen};
+use crate::step_picture::{StepPicture, texts};
 
 /// The contents of one view on one screen.
 #[derive(Default)]
@@ -19,12 +19,12 @@ pub(crate) struct Contents {
 }
 
 impl Contents {
-    fn of(scene: &Scene, screen: &Screen, views: &[View], shown: Shown) -> Self {
+    fn of(picture: &StepPicture, screen: &Screen, views: &[View], shown: Shown) -> Self {
         let paint = |marks: &[String]| {
-            let canvases = scene.paint_as(screen, views, shown, marks).into_iter();
+            let canvases = picture.paint_as(screen, views, shown, marks).into_iter();
             canvases.map(|canvas| canvas.list).collect::<Vec<_>>()
         };
-        let mut marks = scene.session.focus().marks;
+        let mut marks = picture.session.focus().marks;
         let mut contents = Self::default();
         for list in paint(&marks) {
             contents.texts.extend(texts(&list));
@@ -67,20 +67,20 @@ pub(crate) fn words(text: &str) -> Vec<String> {
 
 /// A step's picture on both screens.
 pub(crate) struct Painted<'a> {
-    pub scene: &'a Scene<'a>,
+    pub picture: &'a StepPicture<'a>,
     pub views: Vec<View>,
     pub laptop: Contents,
     pub phone: Contents,
 }
 
 impl<'a> Painted<'a> {
-    pub fn of(scene: &'a Scene<'a>) -> Self {
-        let views = screens::compared_views(scene.staged());
-        let [laptop, phone] = scene
+    pub fn of(picture: &'a StepPicture<'a>) -> Self {
+        let views = screens::compared_views(picture.staged());
+        let [laptop, phone] = picture
             .screens()
-            .map(|screen| Contents::of(scene, &screen, &views, scene.shown(&screen)));
+            .map(|screen| Contents::of(picture, &screen, &views, picture.shown(&screen)));
         Self {
-            scene,
+            picture,
             views,
             laptop,
             phone,
@@ -94,13 +94,15 @@ impl<'a> Painted<'a> {
             (true, true) => None,
             (true, false) => Some("it is drawn on a laptop but not on a phone"),
             (false, true) => Some("it is drawn on a phone but not on a laptop"),
-            (false, false) if self.scene.sweep.is_some() => Some("it is not in the sweep's chart"),
+            (false, false) if self.picture.sweep.is_some() => {
+                Some("it is not in the sweep's chart")
+            }
             (false, false) => {
-                let [laptop, _] = self.scene.screens();
-                let mut choices = laptop.choices(self.scene.staged()).into_iter();
+                let [laptop, _] = self.picture.screens();
+                let mut choices = laptop.choices(self.picture.staged()).into_iter();
                 let other = choices.find(|shown| {
                     *shown != Shown::Both
-                        && has(&Contents::of(self.scene, &laptop, &self.views, *shown))
+                        && has(&Contents::of(self.picture, &laptop, &self.views, *shown))
                 });
                 Some(match other {
                     Some(Shown::Result) => "it is drawn only in the results (view = \"result\")",

@@ -18,7 +18,7 @@ use toml::Spanned;
 use crate::draft::Draft;
 use crate::figures::{FigureCheck, StepChart};
 use crate::painted::Painted;
-use crate::scene::Scene;
+use crate::step_picture::StepPicture;
 use crate::{captions, lead_in, mentions, screens};
 
 /// The most events that one button may take. A browser needs seconds for that many.
@@ -34,7 +34,7 @@ pub(crate) fn play(
     draft: &Draft,
     charts: &[StepChart],
     engine: Option<&dyn Engine>,
-    watch: &mut dyn FnMut(&Scene),
+    watch: &mut dyn FnMut(&StepPicture),
     diagnostics: &mut Diagnostics,
 ) {
     let Lesson {
@@ -81,12 +81,12 @@ pub(crate) fn play(
         let attempt = goal
             .filter(|_| checks_picture)
             .and_then(|goal| Headless::open(course, goal, &goal.start, engine).ok());
-        let scene = Scene {
+        let picture = StepPicture {
             session: &session,
             goal: goal.zip(attempt.as_ref().map(Headless::session)),
             sweep: chart,
         };
-        let painted = checks_picture.then(|| Painted::of(&scene));
+        let painted = checks_picture.then(|| Painted::of(&picture));
         if let Some(painted) = &painted {
             for problem in mentions::problems(&draft.lesson, painted) {
                 draft.report_step(index, &problem, playthrough.diagnostics);
@@ -101,7 +101,7 @@ pub(crate) fn play(
             painted.as_ref(),
             playthrough.diagnostics,
         );
-        watch(&scene);
+        watch(&picture);
         if !playthrough.step(&mut session, step) {
             // Later steps would only report consequences of this failure.
             return;

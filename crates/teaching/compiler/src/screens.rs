@@ -206,7 +206,7 @@ pub(crate) fn mechanism_texts(session: &Session) -> Vec<String> {
         &session.focus(),
         &mut list,
     );
-    crate::scene::texts(&list)
+    crate::step_picture::texts(&list)
 }
 
 /// Views of the followed pane at a few moments before the cursor. Each is moved on until a message

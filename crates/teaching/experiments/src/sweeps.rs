@@ -105,7 +105,7 @@ type Start = Box<dyn Fn(u64) -> Result<Vec<Lab>, RunError>>;
 
 /// A session's run over many seeds, performed incrementally. A run with a program must go to the
 /// Python engine instead: see [`Session::recording_of_seeds`].
-pub struct Sweep {
+pub struct SeedRuns {
     start: Start,
     seeds: RangeInclusive<u64>,
     until: Time,
@@ -114,7 +114,7 @@ pub struct Sweep {
     outcomes: Vec<SeedResult>,
 }
 
-impl Sweep {
+impl SeedRuns {
     /// Starts a sweep that repeats the session's current run with each seed, up to `until`.
     pub fn new(session: &Session, seeds: RangeInclusive<u64>, until: Time) -> Self {
         Self {

@@ -12,7 +12,7 @@ use crate::keys::Press;
 const DELAY_MS_MIN: u64 = 1;
 
 /// Something that can be done to a machine or a message now, or why it cannot.
-pub struct Fault {
+pub struct FaultButton {
     /// The button's text.
     pub label: &'static str,
     /// The key that does it.
@@ -21,7 +21,7 @@ pub struct Fault {
     pub command: Result<String, String>,
 }
 
-impl Fault {
+impl FaultButton {
     /// A fault with its command, unless it is not allowed now.
     pub fn new(
         label: &'static str,
@@ -62,7 +62,7 @@ pub fn has_python_nodes(system: &SystemInfo) -> bool {
 }
 
 /// The faults for a node: crash, start, start empty, pause and resume.
-pub fn to_node(node: &NodeReport) -> [Fault; 5] {
+pub fn to_node(node: &NodeReport) -> [FaultButton; 5] {
     let name = &node.name;
     let require_status = |allowed: &[NodeStatus]| match node.status {
         status if allowed.contains(&status) => Ok(()),
@@ -78,34 +78,34 @@ pub fn to_node(node: &NodeReport) -> [Fault; 5] {
         _ => require_status(&[paused]),
     };
     [
-        Fault::new(
+        FaultButton::new(
             "Crash",
             "Del",
             require_status(&[up, paused]),
             format!("crash {name}"),
         ),
-        Fault::new(
+        FaultButton::new(
             "Restart",
             "O",
             require_status(&[down, paused]),
             format!("restart {name}"),
         ),
-        Fault::new(
+        FaultButton::new(
             "Wipe and restart",
             "",
             Ok(()),
             format!("restart {name} --empty"),
         ),
-        Fault::new("Pause", "H", require_status(&[up]), format!("pause {name}")),
-        Fault::new("Resume", "H", resume, format!("resume {name}")),
+        FaultButton::new("Pause", "H", require_status(&[up]), format!("pause {name}")),
+        FaultButton::new("Resume", "H", resume, format!("resume {name}")),
     ]
 }
 
 /// The actions that the node's own system adds to its menu: removing a shard, or resizing a server.
-pub fn of_system(lab: &Lab, node: &NodeReport) -> Vec<Fault> {
+pub fn of_system(lab: &Lab, node: &NodeReport) -> Vec<FaultButton> {
     let name = &node.name;
     if let Some(command) = shard_removal(lab, name) {
-        return vec![Fault::new("Remove", "", Ok(()), command)];
+        return vec![FaultButton::new("Remove", "", Ok(()), command)];
     }
     let Some(size) = live::size(lab, name) else {
         return Vec::new();
@@ -116,7 +116,7 @@ pub fn of_system(lab: &Lab, node: &NodeReport) -> Vec<Fault> {
     ]
     .into_iter()
     .filter(|(_, size)| live::SIZES.contains(size))
-    .map(|(label, size)| Fault::new(label, "", Ok(()), format!("size {name} {size}")))
+    .map(|(label, size)| FaultButton::new(label, "", Ok(()), format!("size {name} {size}")))
     .collect()
 }
 
@@ -127,16 +127,16 @@ pub(crate) fn shard_removal(lab: &Lab, name: &str) -> Option<String> {
 }
 
 /// The faults for a message: drop and duplicate.
-pub fn to_message(message: &MessageReport) -> [Fault; 2] {
+pub fn to_message(message: &MessageReport) -> [FaultButton; 2] {
     let id = &message.id;
     [
-        Fault::new(
+        FaultButton::new(
             "Drop",
             "Del",
             check_in_flight(message),
             format!("drop {id}"),
         ),
-        Fault::new(
+        FaultButton::new(
             "Duplicate",
             "C",
             check_in_flight(message),
@@ -153,9 +153,9 @@ pub fn is_held(session: &Session, pane: usize, message: &MessageReport) -> bool 
 }
 
 /// A delay by [`delay_ms`].
-pub fn delay(message: &MessageReport) -> Fault {
+pub fn delay(message: &MessageReport) -> FaultButton {
     let text = format!("delay {} {}ms", message.id, delay_ms(message));
-    Fault::new("Delay", "H", check_in_flight(message), text)
+    FaultButton::new("Delay", "H", check_in_flight(message), text)
 }
 
 /// Checks that a message can still be changed, or returns the reason why it cannot.

@@ -1,18 +1,18 @@
 //! Checks a history as it grows, with work in proportion to the new events.
 //!
-//! The search of a key ([`sweep`]) goes from event to event, like that of [`check`](crate::linearizability::check).
+//! The search of a key ([`frontier`]) goes from event to event, like that of [`check`](crate::linearizability::check).
 //! It needs an operation's response from the moment that the operation starts, so each pending
 //! operation saves the state of the search at its start. When the response arrives, only the events
 //! since that start are searched again. Events before the oldest pending operation are discarded.
 
 mod effect;
-mod sweep;
+mod frontier;
 
 use std::collections::VecDeque;
 
 use crate::linearizability::{Action, Model, Verdict};
 use effect::{Effect, Unanswered};
-use sweep::Sweep;
+use frontier::Frontier;
 
 /// An online linearizability checker, which takes invocations and responses in the order in which
 /// they happen.
@@ -68,14 +68,14 @@ struct Key {
     /// The number of earlier events, which have been discarded.
     discarded: usize,
     /// The state of the search after the last event.
-    sweep: Sweep,
+    frontier: Frontier,
     unanswered: Unanswered,
 }
 
 #[derive(Clone, Debug)]
 enum Event {
     /// The start of a pending operation, with the state of the search at that time.
-    Waiting(Sweep),
+    Waiting(Frontier),
     /// The start of an operation that will never get a response.
     Abandoned,
     /// The start of a completed operation, whose response is the event at index `response`.
@@ -129,7 +129,7 @@ impl Incremental {
             start: key.discarded + key.events.len(),
             effect,
         });
-        key.events.push_back(Event::Waiting(key.sweep.clone()));
+        key.events.push_back(Event::Waiting(key.frontier.clone()));
         operation_index
     }
 
@@ -140,10 +140,10 @@ impl Incremental {
             return;
         };
         let key = &mut self.keys[operation.key];
-        self.undecided -= usize::from(key.sweep.is_undecided());
+        self.undecided -= usize::from(key.frontier.is_undecided());
         key.process_response(operation, Effect::new(action), self.begun, &mut self.work);
-        self.undecided += usize::from(key.sweep.is_undecided());
-        if key.sweep.is_refuted() {
+        self.undecided += usize::from(key.frontier.is_undecided());
+        if key.frontier.is_refuted() {
             self.first_violation = Some(operation_index);
             // No later event can change the verdict.
             (self.keys, self.by_name, self.in_flight) = Default::default();
@@ -188,11 +188,12 @@ impl Incremental {
             size_of::<Key>()
                 + key.events.len() * size_of::<Event>()
                 + key.unanswered.len() * size_of::<(Effect, usize)>()
-                + key.sweep.size_bytes()
+                + key.frontier.size_bytes()
         };
-        let saved_sweep_size = |operation: &InFlight| self.keys[operation.key].sweep.size_bytes();
+        let saved_frontier_size =
+            |operation: &InFlight| self.keys[operation.key].frontier.size_bytes();
         let keys = self.keys.iter().map(key_size);
-        keys.chain(self.in_flight.iter().map(saved_sweep_size))
+        keys.chain(self.in_flight.iter().map(saved_frontier_size))
             .sum()
     }
 
@@ -206,7 +207,7 @@ impl Incremental {
                     name: name.to_owned(),
                     events: VecDeque::new(),
                     discarded: 0,
-                    sweep: Sweep::new((self.model == Model::Kv).then(|| "".into())),
+                    frontier: Frontier::new((self.model == Model::Kv).then(|| "".into())),
                     unanswered: Unanswered::new(),
                 });
                 self.keys.len() - 1
@@ -238,8 +239,8 @@ impl Key {
             effect,
             response: self.discarded + self.events.len(),
         };
-        if let Event::Waiting(sweep) = std::mem::replace(&mut self.events[first], start) {
-            self.sweep = sweep;
+        if let Event::Waiting(frontier) = std::mem::replace(&mut self.events[first], start) {
+            self.frontier = frontier;
         }
         for event in self.events.range_mut(first..) {
             if let Event::Response { used_up, .. } = event {
@@ -257,23 +258,23 @@ impl Key {
         for event in self.events.range_mut(first..) {
             *work += 1;
             match event {
-                Event::Waiting(sweep) => sweep.clone_from(&self.sweep),
+                Event::Waiting(frontier) => frontier.clone_from(&self.frontier),
                 Event::Abandoned => {}
                 Event::Start {
                     operation_index,
                     effect,
                     response,
-                } => self.sweep.start(*operation_index, effect, *response),
+                } => self.frontier.start(*operation_index, effect, *response),
                 Event::Response {
                     operation_index,
                     begun,
                     used_up,
                 } => {
-                    *work += self
-                        .sweep
-                        .process_response(*operation_index, *begun, &self.unanswered)
-                        as u64;
-                    *used_up = self.sweep.take_used_up();
+                    *work +=
+                        self.frontier
+                            .process_response(*operation_index, *begun, &self.unanswered)
+                            as u64;
+                    *used_up = self.frontier.take_used_up();
                     for operation in used_up {
                         self.unanswered.remove(operation);
                     }

@@ -107,22 +107,26 @@ pub(super) fn numbers_in_picture(contents: &Contents) -> Vec<Number> {
 /// The numbers that the text may use without their being in the picture: the set-up, constants, a
 /// goal's rules and a sweep's points.
 fn input_numbers(entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<Number> {
-    let scene = painted.scene;
-    let mut texts = given_texts(scene.session, step);
+    let picture = painted.picture;
+    let mut texts = given_texts(picture.session, step);
     texts.extend(
         entry
             .constants
             .iter()
             .map(|constant| constant.get_ref().clone()),
     );
-    if let Some((goal, session)) = scene.goal {
+    if let Some((goal, session)) = picture.goal {
         texts.extend(given_texts(session, step));
         texts.extend(goal.rules.iter().cloned());
     }
-    if let Some(sweep) = scene.sweep {
+    if let Some(sweep) = picture.sweep {
         texts.extend(sweep.sources.iter().cloned());
     }
-    if let Some(lesson) = scene.session.lesson().filter(|lesson| lesson.has_protocol) {
+    if let Some(lesson) = picture
+        .session
+        .lesson()
+        .filter(|lesson| lesson.has_protocol)
+    {
         // A whole protocol contains almost every small number, so only its constants count.
         let protocol = lesson.protocol();
         texts.retain(|text| text.as_str() != protocol);

@@ -1,6 +1,6 @@
 //! Metrics that are sampled incrementally, over time or seeds, match those of the runs themselves.
 
-use faultline_experiments::sweeps::{SeedResult, Sweep, metrics};
+use faultline_experiments::sweeps::{SeedResult, SeedRuns, metrics};
 use faultline_lesson::Course;
 use faultline_run::{Pane, Run};
 use faultline_session::Session;
@@ -113,7 +113,7 @@ fn an_incremental_sweep_matches_each_seed_run_alone() {
     for system in ["gossip", "sharding"] {
         let session = open(system, 1);
         for budget in [17, 100_000] {
-            let mut sweep = Sweep::new(&session, 1..=20, END);
+            let mut sweep = SeedRuns::new(&session, 1..=20, END);
             while !sweep.step(budget).expect("it runs under every seed") {}
             let alone: Vec<SeedResult> =
                 (1..=20).map(|seed| open(system, seed).measure()).collect();

@@ -12,7 +12,7 @@ use faultline_run::Run;
 use faultline_systems::text::capitalised;
 use faultline_view::arrangement::Shown;
 
-use crate::article::parts::{Listing, Part, Prediction, Scene, Sweep, Task};
+use crate::article::parts::{Listing, Part, Prediction, RunFigure, SweepChart, Task};
 use crate::article::plan::{Plan, Shows, Source, StepPlan, outcome_template};
 use crate::article::slider::Slider;
 use crate::article::wording::Wording;
@@ -180,12 +180,12 @@ impl Composer<'_> {
             Part::Prose(_) | Part::Narration { .. } | Part::Listing(_) => false,
             _ => true,
         })?;
-        let Part::Scene(scene) = &self.parts[place] else {
+        let Part::RunFigure(run_figure) = &self.parts[place] else {
             return None;
         };
-        let is_chart = match scene.plan.figure {
+        let is_chart = match run_figure.plan.figure {
             Some(shows) => shows == Shows::Result,
-            None => self.lesson.steps[scene.step].staging.view == Shown::Result,
+            None => self.lesson.steps[run_figure.step].staging.view == Shown::Result,
         };
         if is_chart {
             return None;
@@ -210,7 +210,7 @@ impl Composer<'_> {
         {
             return None;
         }
-        Some(Part::Scene(Box::new(Scene {
+        Some(Part::RunFigure(Box::new(RunFigure {
             step: 0,
             plan: StepPlan {
                 figure: Some(Shows::Mechanism),
@@ -260,7 +260,7 @@ impl Composer<'_> {
             self.parts.extend(figure.take_if(|_| step.by_code));
             self.task(step, &plan, goal, text);
         } else {
-            let is_marked = matches!(figure, Some(Part::Scene(_))) || listing.is_some();
+            let is_marked = matches!(figure, Some(Part::RunFigure(_))) || listing.is_some();
             let mut narration;
             (narration, prediction) = self.narration(step, &plan);
             if listing.is_none() {
@@ -463,7 +463,7 @@ impl Composer<'_> {
             return None;
         }
         if let Some(sweep) = sweep {
-            return Some(Part::Sweep(Box::new(Sweep {
+            return Some(Part::SweepChart(Box::new(SweepChart {
                 plan: sweep.plan.clone(),
                 caption: plan.caption.clone(),
                 html: String::new(),
@@ -477,7 +477,7 @@ impl Composer<'_> {
                 .fault(param, &format!("cannot have a slider: {why}"));
         }
         self.last_figure = Some(index);
-        Some(Part::Scene(Box::new(Scene {
+        Some(Part::RunFigure(Box::new(RunFigure {
             step: index,
             plan: plan.clone(),
             wants_slider: self.plan.steps.is_empty() && run.code.is_empty(),

@@ -19,7 +19,7 @@ use faultline_view::display::Size;
 use faultline_view::mechanism::CONTROLS;
 
 use crate::article::layout::{fit, needs_title};
-use crate::article::parts::{Part, Playback, Scene, Still, Task};
+use crate::article::parts::{Part, Playback, RunFigure, Still, Task};
 use crate::article::plan::Shows;
 use crate::article::slider::Slider;
 use crate::article::wording::Wording;
@@ -53,11 +53,14 @@ impl Article {
         for part in &mut self.parts {
             let (place, result) = match part {
                 Part::Task(task) => (format!("goal {}", task.step), illustrator.goal(task)),
-                Part::Scene(scene) => {
-                    let place = format!("the figure of step {}", self.lesson.steps[scene.step].id);
-                    (place, illustrator.scene(scene))
+                Part::RunFigure(run_figure) => {
+                    let place = format!(
+                        "the figure of step {}",
+                        self.lesson.steps[run_figure.step].id
+                    );
+                    (place, illustrator.run_figure(run_figure))
                 }
-                Part::Sweep(sweep) => {
+                Part::SweepChart(sweep) => {
                     let curves = Curves::compute(sweep.plan.clone(), engine);
                     let result =
                         curves.map(|curves| sweep.html = page::chart(&curves, &sweep.caption));
@@ -123,18 +126,19 @@ impl Illustrator<'_> {
         Ok(())
     }
 
-    fn scene(&self, scene: &mut Scene) -> Result<()> {
+    fn run_figure(&self, run_figure: &mut RunFigure) -> Result<()> {
         let lesson = self.lesson;
-        let step = &self.lesson.steps[scene.step];
+        let step = &self.lesson.steps[run_figure.step];
         let played = self.played.as_ref().filter(|(goal, _)| goal.id == step.id);
         let goal = played.map(|(goal, _)| goal);
-        let run = played.map_or(&scene.run, |(_, run)| run);
+        let run = played.map_or(&run_figure.run, |(_, run)| run);
         let system = faultline_systems::find(&run.system).ok_or("its system is unknown")?;
-        let slider = scene.plan.slider.as_ref();
+        let slider = run_figure.plan.slider.as_ref();
         // A stand-in (the placeholder for an unpublished program) gets no slider. It can only
         // replay the tapes of the lesson's own runs, and a slider would change the run.
         let slider = slider.filter(|_| !self.solutions.is_stand_in(&run.code));
-        let mut slider = slider.and_then(|name| Slider::new(run, name.get_ref(), &scene.plan).ok());
+        let mut slider =
+            slider.and_then(|name| Slider::new(run, name.get_ref(), &run_figure.plan).ok());
 
         let mut figure = Figure::default();
         figure.run.clone_from(run);
@@ -142,11 +146,11 @@ impl Illustrator<'_> {
             figure.run.code.clear();
         }
         figure.duration.clone_from(&lesson.duration);
-        if !scene.is_extra {
+        if !run_figure.is_extra {
             figure.marks = step.marks();
         }
         figure.is_stacked = lesson.stacked;
-        let later = lesson.steps[scene.step + 1..].iter();
+        let later = lesson.steps[run_figure.step + 1..].iter();
         let hidden = later
             .map(|step| &step.staging.reveal)
             .chain(goal.map(|goal| &goal.hide));
@@ -162,20 +166,20 @@ impl Illustrator<'_> {
             return Err(format!("it takes more than {MAX_EVENTS} events").into());
         }
         let views = views(&session);
-        self.choose_pictures(&mut figure, scene, &session, &views);
+        self.choose_pictures(&mut figure, run_figure, &session, &views);
         let defects = Width::ALL
-            .map(|width| fit(&mut figure, &views, width, scene.plan.height))
+            .map(|width| fit(&mut figure, &views, width, run_figure.plan.height))
             .concat();
-        if scene.wants_slider {
+        if run_figure.wants_slider {
             slider = Slider::suggested(lesson, &figure, &session);
         }
         figure
             .param
             .extend(slider.as_ref().map(|slider| &*slider.param));
-        scene.still = Some(Still {
+        run_figure.still = Some(Still {
             drawings: drawings(&figure, &views),
             description: figure.describe(&views),
-            playback: self.playback(scene, &figure, goal, session.end()),
+            playback: self.playback(run_figure, &figure, goal, session.end()),
             needs_engine: goal.is_some() && !run.code.is_empty(),
             slider,
             figure,
@@ -190,12 +194,12 @@ impl Illustrator<'_> {
     fn choose_pictures(
         &self,
         figure: &mut Figure,
-        scene: &Scene,
+        run_figure: &RunFigure,
         session: &Session,
         views: &[View],
     ) {
-        let staging = &self.lesson.steps[scene.step].staging;
-        let shows = scene.plan.figure.unwrap_or(match staging.view {
+        let staging = &self.lesson.steps[run_figure.step].staging;
+        let shows = run_figure.plan.figure.unwrap_or(match staging.view {
             Shown::Mechanism => Shows::Mechanism,
             Shown::Result => Shows::Result,
             Shown::Both if staging.mechanism_first && views.len() == 1 => Shows::Mechanism,
@@ -217,11 +221,17 @@ impl Illustrator<'_> {
 
     /// The time range that a figure plays. By default it ends at the figure's moment, so that it
     /// never reveals the answer to a prediction.
-    fn playback(&self, scene: &Scene, figure: &Figure, goal: Option<&Goal>, end: Time) -> Playback {
+    fn playback(
+        &self,
+        run_figure: &RunFigure,
+        figure: &Figure,
+        goal: Option<&Goal>,
+        end: Time,
+    ) -> Playback {
         let lesson = self.lesson;
         let at = figure.moment().as_secs_f64();
         let seconds = |text: &str| text.parse().map_or(0.0, Span::as_secs_f64);
-        let (played, speed) = match (goal, lesson.steps[..scene.step].last()) {
+        let (played, speed) = match (goal, lesson.steps[..run_figure.step].last()) {
             (Some(goal), _) => (
                 at - Time::from_nanos(goal.start.at).as_secs_f64(),
                 goal.speed,
@@ -235,12 +245,12 @@ impl Illustrator<'_> {
             }
             (_, None) => (0.0, lesson.speed),
         };
-        let from = match scene.plan.from {
+        let from = match run_figure.plan.from {
             Some(from) => from.as_secs_f64().min(at),
             None if played == 0.0 && figure.has_results => 0.0,
             None => (at - played.max(PLAY_SECONDS_RANGE.0 * speed)).max(0.0),
         };
-        let until = match scene.plan.until {
+        let until = match run_figure.plan.until {
             Some(until) => until.as_secs_f64(),
             None if from == at => at + PLAY_SECONDS_RANGE.0 * speed,
             None => at,

@@ -19,8 +19,8 @@ enum Illustration {
         moves: Vec<String>,
         outcome: String,
     },
-    Scene(Option<Box<Still>>),
-    Sweep(String),
+    RunFigure(Option<Box<Still>>),
+    SweepChart(String),
 }
 
 impl Illustration {
@@ -32,8 +32,10 @@ impl Illustration {
                 moves: task.moves.clone(),
                 outcome: task.outcome.clone(),
             }),
-            Part::Scene(scene) => Some(Self::Scene(scene.still.clone().map(Box::new))),
-            Part::Sweep(sweep) => Some(Self::Sweep(sweep.html.clone())),
+            Part::RunFigure(run_figure) => {
+                Some(Self::RunFigure(run_figure.still.clone().map(Box::new)))
+            }
+            Part::SweepChart(sweep) => Some(Self::SweepChart(sweep.html.clone())),
             _ => None,
         }
     }
@@ -55,8 +57,10 @@ impl Illustration {
                 task.moves = moves;
                 task.outcome = outcome;
             }
-            (Self::Scene(still), Part::Scene(scene)) => scene.still = still.map(|still| *still),
-            (Self::Sweep(html), Part::Sweep(sweep)) => sweep.html = html,
+            (Self::RunFigure(still), Part::RunFigure(run_figure)) => {
+                run_figure.still = still.map(|still| *still)
+            }
+            (Self::SweepChart(html), Part::SweepChart(sweep)) => sweep.html = html,
             _ => return None,
         }
         Some(())
@@ -73,13 +77,13 @@ impl Article {
         });
         let parts = self.parts.iter().filter_map(|part| match part {
             Part::Task(task) => Some(encoded(task.goal.as_ref()?)),
-            Part::Scene(scene) => Some(encoded(&(
-                scene.step,
-                &scene.run,
-                scene.wants_slider,
-                scene.is_extra,
+            Part::RunFigure(run_figure) => Some(encoded(&(
+                run_figure.step,
+                &run_figure.run,
+                run_figure.wants_slider,
+                run_figure.is_extra,
             ))),
-            Part::Sweep(sweep) => Some(encoded(&(&sweep.plan, &sweep.caption))),
+            Part::SweepChart(sweep) => Some(encoded(&(&sweep.plan, &sweep.caption))),
             _ => None,
         });
         encoded(&(

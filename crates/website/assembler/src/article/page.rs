@@ -49,7 +49,7 @@ impl<'a> Edition<'a> {
     /// An article's files by their addresses in the site: its page, and its figures' runs.
     pub fn files(&self, article: &Article) -> [(String, Vec<u8>); 2] {
         let figures = article.parts.iter().filter_map(|part| match part {
-            Part::Scene(scene) => Some(&scene.still.as_ref()?.figure),
+            Part::RunFigure(run_figure) => Some(&run_figure.still.as_ref()?.figure),
             _ => None,
         });
         let figures = postcard::to_vec(&figures.collect::<Vec<_>>());

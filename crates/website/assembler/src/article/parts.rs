@@ -27,8 +27,8 @@ pub enum Part {
     Prediction(Prediction),
     Task(Box<Task>),
     Listing(Listing),
-    Scene(Box<Scene>),
-    Sweep(Box<Sweep>),
+    RunFigure(Box<RunFigure>),
+    SweepChart(Box<SweepChart>),
 }
 
 #[derive(Clone)]
@@ -70,7 +70,7 @@ pub struct Listing {
 
 /// A figure of a run.
 #[derive(Clone)]
-pub struct Scene {
+pub struct RunFigure {
     pub step: usize,
     pub plan: StepPlan,
     pub run: Run,
@@ -104,7 +104,7 @@ pub struct Playback {
 
 /// A chart of many runs.
 #[derive(Clone)]
-pub struct Sweep {
+pub struct SweepChart {
     pub plan: Plan,
     pub caption: String,
     /// Empty until the article is illustrated, and if the runs fail.

@@ -3,7 +3,7 @@
 use faultline_lesson::{Block, Inline, plain};
 
 use crate::article::Article;
-use crate::article::parts::{Part, Scene};
+use crate::article::parts::{Part, RunFigure};
 
 impl Article {
     /// The article's text from the title to the further reading. Each figure, listing, question or
@@ -59,17 +59,17 @@ impl Article {
                 listing.title,
                 listing.code.lines().count()
             ),
-            Part::Scene(scene) => self.scene(scene),
-            Part::Sweep(sweep) => {
+            Part::RunFigure(run_figure) => self.run_figure(run_figure),
+            Part::SweepChart(sweep) => {
                 let caption = format!("{} {}", sweep.caption, sweep.plan.caption());
                 format!("[Chart] {}", caption.trim())
             }
         }
     }
 
-    fn scene(&self, scene: &Scene) -> String {
-        let mut summary = format!("Figure of step {}", self.lesson.steps[scene.step].id);
-        if let Some(still) = &scene.still {
+    fn run_figure(&self, run_figure: &RunFigure) -> String {
+        let mut summary = format!("Figure of step {}", self.lesson.steps[run_figure.step].id);
+        if let Some(still) = &run_figure.still {
             summary += &format!(
                 ", {:.2} s to {:.2} s",
                 still.playback.from, still.playback.until
@@ -79,7 +79,7 @@ impl Article {
                 summary += &format!("; {}: {}", slider.label, stops.join(" / "));
             }
         }
-        format!("[{summary}] {}", scene.plan.caption)
+        format!("[{summary}] {}", run_figure.plan.caption)
     }
 }
 

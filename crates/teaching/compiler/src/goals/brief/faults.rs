@@ -30,7 +30,7 @@ pub(super) fn event(entry: &file::Event) -> Result<Event, Problem> {
     })
 }
 
-pub(super) fn threat(entry: &file::Fault) -> Result<Threat, Problem> {
+pub(super) fn threat(entry: &file::SearchedFault) -> Result<Threat, Problem> {
     let [from, to] = &entry.between.get_ref()[..] else {
         return Err(problem(
             &entry.between,

@@ -38,7 +38,7 @@ pub(in crate::goals) struct Brief {
     #[serde(default)]
     pub(super) events: Vec<Event>,
     #[serde(default)]
-    pub(super) faults: Vec<Fault>,
+    pub(super) faults: Vec<SearchedFault>,
     #[serde(default)]
     pub(super) two_faults: bool,
     #[serde(default)]
@@ -94,7 +94,7 @@ pub(super) struct Event {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Fault {
+pub(super) struct SearchedFault {
     #[serde(rename = "do")]
     pub harm: Text,
     #[serde(default)]

@@ -9,7 +9,7 @@ use faultline_sim::{DropReason, Time};
 use faultline_view::svg::escaped;
 use serde::{Serialize, Serializer};
 
-use super::faults::{self, Fault};
+use super::faults::{self, FaultPeriod};
 use super::layout::{Layout, Selection};
 use super::logs::{self, Line};
 use crate::report::body::Body;
@@ -30,7 +30,7 @@ pub struct Data<'a> {
     key: Option<usize>,
     holders: Vec<Holder<'a>>,
     pub reads: Vec<Read<'a>>,
-    pub faults: Vec<Fault>,
+    pub faults: Vec<FaultPeriod>,
     logs: Vec<Vec<Line>>,
     culprit: Option<usize>,
     moment: u64,

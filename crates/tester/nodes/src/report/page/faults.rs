@@ -9,7 +9,7 @@ use crate::report::Report;
 use crate::{Episode, Fate, Message, Nemesis, Outcome, Validity};
 
 #[derive(Serialize)]
-pub struct Fault {
+pub struct FaultPeriod {
     pub kind: &'static str,
     pub nodes: Vec<usize>,
     pub words: String,
@@ -19,19 +19,19 @@ pub struct Fault {
     pub matters: bool,
 }
 
-impl Fault {
+impl FaultPeriod {
     /// Whether it is in force at some time from `start` to `end`, inclusive.
     pub fn overlaps(&self, start: u64, end: u64) -> bool {
         self.from <= end && self.until.is_none_or(|until| until >= start)
     }
 }
 
-pub fn data(report: &Report) -> Vec<Fault> {
+pub fn data(report: &Report) -> Vec<FaultPeriod> {
     let outcome = report.outcome;
     let story = &report.story;
     let index_of = |name: &String| outcome.names.iter().position(|other| other == name);
     let is_minimal = matches!(report.shrunk, Some((_, true)));
-    let fault = |(index, episode): (usize, Episode)| Fault {
+    let fault = |(index, episode): (usize, Episode)| FaultPeriod {
         matters: is_minimal
             || story.fault == Some(index)
             || story

@@ -7,7 +7,7 @@
 use serde::Serialize;
 
 use super::data::{Data, Ending, Message};
-use super::faults::Fault;
+use super::faults::FaultPeriod;
 use crate::{Nemesis, Role};
 
 /// The shortest idle stretch that is folded.
@@ -82,7 +82,7 @@ struct Event {
 /// An index among those shown. At equal times, faults come first.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 enum Subject {
-    Fault(usize),
+    FaultPeriod(usize),
     Message(usize),
 }
 
@@ -91,7 +91,7 @@ struct Diagram<'a> {
     data: &'a Data<'a>,
     selection: Selection,
     messages: Vec<&'a Message<'a>>,
-    faults: Vec<(usize, &'a Fault)>,
+    faults: Vec<(usize, &'a FaultPeriod)>,
 }
 
 impl Layout {
@@ -119,8 +119,8 @@ impl Layout {
                 position += diagram.stride(before, event);
             }
             match event.subject {
-                Subject::Fault(index) if event.is_end => bands[index].end = Some(position),
-                Subject::Fault(index) => bands[index].start = position,
+                Subject::FaultPeriod(index) if event.is_end => bands[index].end = Some(position),
+                Subject::FaultPeriod(index) => bands[index].start = position,
                 Subject::Message(index) if event.is_end => arrows[index].end = position,
                 Subject::Message(index) => arrows[index].start = position,
             }
@@ -147,7 +147,7 @@ impl<'a> Diagram<'a> {
         let messages: Vec<_> = (data.messages.iter())
             .filter(|message| message.matters || shows_nearby && message.is_nearby)
             .collect();
-        let is_nearby = |fault: &Fault| {
+        let is_nearby = |fault: &FaultPeriod| {
             let ends = messages.first().zip(messages.last());
             ends.is_some_and(|(first, last)| fault.overlaps(first.sent, last.sent))
         };
@@ -226,7 +226,7 @@ impl<'a> Diagram<'a> {
 
     /// The lane of a stopped node, or halfway between the sides of a partition. Services stay
     /// reachable, so no partition is drawn across the way to them.
-    fn fault_row(&self, fault: &Fault, lanes: &[Lane]) -> Option<f64> {
+    fn fault_row(&self, fault: &FaultPeriod, lanes: &[Lane]) -> Option<f64> {
         if !is_partition(fault) {
             return row_of(Some(*fault.nodes.first()?), lanes);
         }
@@ -242,7 +242,7 @@ impl<'a> Diagram<'a> {
     fn rift(&self, message: &Message, lanes: &[Lane], bands: &[Band]) -> Option<f64> {
         let from = row_of(self.lane_of(message.from), lanes)?;
         let to = row_of(self.lane_of(message.to), lanes)?;
-        let has_cut = |fault: &Fault| {
+        let has_cut = |fault: &FaultPeriod| {
             message.fate == Ending::Cut
                 && is_partition(fault)
                 && fault.overlaps(message.ended, message.ended)
@@ -273,7 +273,7 @@ impl<'a> Diagram<'a> {
         let messages = (self.messages.iter().enumerate())
             .map(|(index, message)| (Subject::Message(index), message.sent, Some(message.ended)));
         let faults = (self.faults.iter().enumerate())
-            .map(|(index, (_, fault))| (Subject::Fault(index), fault.from, fault.until));
+            .map(|(index, (_, fault))| (Subject::FaultPeriod(index), fault.from, fault.until));
         let mut events = Vec::new();
         for (subject, start, end) in messages.chain(faults) {
             let event = |time, is_end| Event {
@@ -336,11 +336,11 @@ fn row_of(lane: Lane, lanes: &[Lane]) -> Option<f64> {
     Some(row as f64)
 }
 
-fn is_partition(fault: &Fault) -> bool {
+fn is_partition(fault: &FaultPeriod) -> bool {
     fault.kind == Nemesis::Partition.name()
 }
 
 /// Whether a fault names a lane's node. A partition names one of its sides.
-fn names(fault: &Fault, lane: Lane) -> bool {
+fn names(fault: &FaultPeriod, lane: Lane) -> bool {
     lane.is_some_and(|node| fault.nodes.contains(&node))
 }

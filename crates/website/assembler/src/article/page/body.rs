@@ -30,11 +30,11 @@ pub fn html(article: &Article, byline: &str) -> String {
         Part::Prediction(prediction) => question(&format!("prediction-{index}"), prediction),
         Part::Task(content) => task(article, content),
         Part::Listing(listing) => program(listing),
-        Part::Scene(scene) => figure::html(lesson, scene),
-        Part::Sweep(sweep) => sweep.html.clone(),
+        Part::RunFigure(run_figure) => figure::html(lesson, run_figure),
+        Part::SweepChart(sweep) => sweep.html.clone(),
     };
     let mut pieces: Vec<_> = article.parts.iter().enumerate().map(part).collect();
-    let opens_on_figure = matches!(article.parts.first(), Some(Part::Scene(_)));
+    let opens_on_figure = matches!(article.parts.first(), Some(Part::RunFigure(_)));
     let byline = format!("<p class=meta>{byline}</p>\n");
     pieces.insert(usize::from(opens_on_figure), byline);
     pieces.concat()

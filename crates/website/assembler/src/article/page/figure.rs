@@ -7,17 +7,17 @@ use faultline_view::svg::escaped;
 use serde_json::json;
 
 use super::{ROOT, paths, prose};
-use crate::article::parts::{Playback, Scene};
+use crate::article::parts::{Playback, RunFigure};
 use crate::article::slider::Slider;
 
 /// The number of steps on the player's time slider.
 const SLIDER_STEPS: f64 = 200.0;
 
-pub fn html(lesson: &Lesson, scene: &Scene) -> String {
-    let Some(still) = &scene.still else {
+pub fn html(lesson: &Lesson, run_figure: &RunFigure) -> String {
+    let Some(still) = &run_figure.still else {
         return String::new();
     };
-    let id = &lesson.steps[scene.step].id;
+    let id = &lesson.steps[run_figure.step].id;
     let Playback { from, until, speed } = still.playback;
     let at = still.figure.moment().as_secs_f64();
     let decimals: usize = if until - from < 2.0 { 2 } else { 1 };
@@ -37,13 +37,17 @@ pub fn html(lesson: &Lesson, scene: &Scene) -> String {
          <input type=range class=\"time scripted\" aria-label=Time autocomplete=off max={SLIDER_STEPS} value={:.0}>\
          <a class=open href=\"{ROOT}{}\">{link_text}</a></div>\
          <p class=status role=status></p></div>{}</figure>\n",
-        escaped(if scene.is_extra { "at-opening" } else { id }),
+        escaped(if run_figure.is_extra {
+            "at-opening"
+        } else {
+            id
+        }),
         escaped(&settings.to_string()),
         picture(&still.drawings, &still.description),
         still.slider.as_ref().map(slider).unwrap_or_default(),
         (SLIDER_STEPS * (at - from) / (until - from)).min(SLIDER_STEPS),
         escaped(&link),
-        caption(&scene.plan.caption),
+        caption(&run_figure.plan.caption),
     )
 }
 

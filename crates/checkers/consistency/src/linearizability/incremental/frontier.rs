@@ -97,7 +97,7 @@ impl Open {
 }
 
 #[derive(Clone, Debug)]
-pub struct Sweep {
+pub struct Frontier {
     configurations: Vec<Configuration>,
     /// The open operations whose responses are known.
     awaited: Vec<Open>,
@@ -107,7 +107,7 @@ pub struct Sweep {
     is_truncated: bool,
 }
 
-impl Sweep {
+impl Frontier {
     pub fn new(state: Held) -> Self {
         let marks = Vec::new();
         Self {

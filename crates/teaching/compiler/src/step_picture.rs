@@ -11,7 +11,7 @@ use crate::figures::StepChart;
 use crate::screens::{self, Canvas, GOAL_SCREENS, SCREENS, Screen};
 
 /// A step's picture as it first appears, before the reader has done anything.
-pub struct Scene<'a> {
+pub struct StepPicture<'a> {
     /// The lesson's session at this step.
     pub session: &'a Session,
     /// The step's goal, and the session in which an attempt at it begins.
@@ -19,8 +19,8 @@ pub struct Scene<'a> {
     pub(crate) sweep: Option<&'a StepChart>,
 }
 
-impl Scene<'_> {
-    /// The two screens on which the scene is checked: a laptop and a phone.
+impl StepPicture<'_> {
+    /// The two screens on which the picture is checked: a laptop and a phone.
     pub fn screens(&self) -> [Screen; 2] {
         if self.goal.is_some() || self.sweep.is_some() {
             [GOAL_SCREENS[0], GOAL_SCREENS[1]]
@@ -50,7 +50,7 @@ impl Scene<'_> {
             .unwrap_or(choices[0])
     }
 
-    /// Paints the scene in any view and with any highlights. A sweep has only its chart.
+    /// Paints the picture in any view and with any highlights. A sweep has only its chart.
     pub(crate) fn paint_as(
         &self,
         screen: &Screen,

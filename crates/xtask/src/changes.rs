@@ -332,7 +332,7 @@ mod tests {
                 "protocol_pictures::",
             ),
             ("docs/protocols.md", CLI, "protocol::"),
-            ("docs/studio-reference.md", "faultline-studio", "manual::"),
+            ("docs/studio-reference.md", "faultline-studio", "design::"),
             ("docs/course-plans.md", COURSE, "teaching_plans::"),
             ("CHANGELOG.md", CLI, "compat::"),
         ] {

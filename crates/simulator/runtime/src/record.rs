@@ -1,6 +1,8 @@
 //! Recorders: time series and totals that a system updates after every event.
 //!
 //! Each has bounded memory and is part of the system's state, so rewinding restores it.
+//!
+//! Nodes keep no history of their own. They log typed lines, from which recorders derive it.
 
 use std::collections::VecDeque;
 

@@ -11,6 +11,8 @@
 //!
 //! Each message has its own random stream, derived from the seed, sender and number, so its random
 //! draws do not depend on any other message.
+//!
+//! Every stage draws from it even when switched off, so that switching one on changes no other.
 
 mod link;
 mod rule;

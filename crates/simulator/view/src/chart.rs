@@ -2,7 +2,9 @@
 //!
 //! A [`Chart`] is plain data. The plotters crate draws it into a [`DisplayList`], so that like any
 //! other picture it can be shown on a canvas or as SVG, in any theme. Lines are labelled where they
-//! end, and the vertical axis is named above the plot, so that no text is rotated.
+//! end, and the vertical axis is named above the plot, so that no text is rotated. The ticks and
+//! labels are our own, because plotters has no direct labels, and its ticks use the platform's
+//! `powf`.
 //!
 //! ```
 //! use faultline_view::Tone;

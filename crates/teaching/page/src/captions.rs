@@ -1,5 +1,7 @@
 //! The captions shown while a run plays: those that the lesson's author wrote, or else the run's
 //! main events.
+//!
+//! The cursor reaches the next caption only once the last has had time to be read.
 
 mod main_events;
 

@@ -3,6 +3,10 @@
 //! Prefer to add a new panel as a [`Tab`], because every entry of [`Tab::ALL`] gets its buttons
 //! automatically. A new [`Panel`] needs a button added in `src/lesson_page/column.rs`. Hot-keys are
 //! in [`crate::keys`].
+//!
+//! A new panel needs a `Tab` and an entry in the two lists beside it. Its markup reads a pane's `Lab`
+//! through `workspace.player.read`, acts by sending an `Intent`, and is styled in
+//! `static/page/panels.css`.
 
 use faultline_view::arrangement::has_room_for_both;
 use faultline_view::display::Size;

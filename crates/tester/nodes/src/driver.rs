@@ -1,4 +1,7 @@
 //! The loop that joins the simulator to a cluster.
+//!
+//! It writes delivered messages to the cluster, and feeds the output back as timed inputs of the
+//! system `stdio`. A finished transcript therefore rewinds like any other run.
 
 mod output;
 mod silence;

@@ -5,6 +5,8 @@
 //! builds each on demand and keeps it in a [`Cache`].
 //! Python is reached only through [`Engine`](faultline_run::Engine), so the same code runs in
 //! `faultline serve` and `faultline site`, and as WebAssembly for `cargo xtask serve`.
+//!
+//! The release archive carries the cache, in which figures are kept apart from the wording.
 
 pub mod article;
 mod assembly;

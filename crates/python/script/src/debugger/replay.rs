@@ -1,5 +1,7 @@
 //! Replays a tape one event at a time, to learn when and why each turn (a call of the program by a
 //! node) took place.
+//!
+//! Stepping therefore runs no Python, and no system needs to know about the debugger.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

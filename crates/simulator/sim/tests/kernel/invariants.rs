@@ -79,10 +79,9 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 28] = [
+const CRATES: [&str; 18] = [
     "checkers/input",
     "protocols/consensus",
-    "protocols/studio/src/design",
     "protocols/load",
     "protocols/programmable",
     "protocols/replication",
@@ -93,22 +92,15 @@ const CRATES: [&str; 28] = [
     "simulator/sim",
     "simulator/view",
     "teaching/attempts",
-    "teaching/attempts/src/briefs",
     "teaching/compiler",
+    "teaching/experiments",
     "teaching/lesson",
-    "teaching/saved-work/src/edits",
-    "teaching/session/src/exports",
-    "teaching/lesson/src/goals",
-    "teaching/attempts/src/practice",
-    "teaching/attempts/src/incidents",
-    "teaching/lesson/src/parser",
-    "teaching/session/src/reader",
+    "teaching/saved-work",
     "teaching/session",
-    "teaching/session/src/sharing",
-    "teaching/lesson/src/test_runner",
-    "teaching/experiments/src/sweeps",
     "tester/wasi",
 ];
+/// The compiler reads a course from the disk here, before anything is simulated.
+const DISK_READER: &str = "teaching/compiler/src/course_files/disk.rs";
 
 /// The forbidden words in a source text, each as a line number and a message.
 fn violations(source: &str) -> Vec<(usize, String)> {
@@ -144,6 +136,7 @@ fn simulation_sources_use_nothing_nondeterministic() {
     for name in CRATES {
         sources(&crates.join(name).join("src"), &mut paths);
     }
+    paths.retain(|path| !path.ends_with(DISK_READER));
     assert!(paths.len() > 20, "only {} source files found", paths.len());
     let mut complaints = Vec::new();
     for path in paths {

@@ -2,6 +2,8 @@
 //!
 //! This never fails, so that a preview can follow every keystroke. A change that has an error is
 //! reported, and the original stands in for it.
+//!
+//! It works on the compiled lesson, so the editor needs no sources, which contain the solutions.
 
 mod labels;
 mod markup;

@@ -1,4 +1,6 @@
 //! Computing a step's action when the step that follows is no longer the original's.
+//!
+//! This lets every step of an edited lesson keep its own run.
 
 use faultline_lesson::Step;
 use faultline_run::{Action, Panes, Run};

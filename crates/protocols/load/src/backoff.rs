@@ -6,10 +6,13 @@ use faultline_sim::{Span, Stream};
 /// The wait stops growing after this many doublings.
 const DOUBLINGS_MAX: u32 = 6;
 
+/// How long a client waits before a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Backoff {
+    /// It retries at once.
     #[choice("None")]
     None,
+    /// The wait doubles with each attempt.
     #[choice("Exponential")]
     Exponential,
     /// "Full jitter" (Brooker, "Exponential Backoff and Jitter", 2015).

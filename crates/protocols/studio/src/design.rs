@@ -3,10 +3,6 @@
 //! A [`Design`] is plain data. Reading a file, editing and setting parameters all end in
 //! [`Design::validate`], so the code that runs or draws a design can rely on its rules.
 
-// The derives emit paths that start with `faultline_systems`.
-extern crate faultline_runtime as faultline_systems;
-
-mod design;
 mod edit;
 mod error;
 mod examples;
@@ -14,6 +10,7 @@ mod file;
 mod graph;
 mod kind;
 pub mod limits;
+mod model;
 mod parameters;
 mod part;
 mod relevance;
@@ -21,12 +18,12 @@ mod rules;
 pub mod settings;
 pub mod value;
 
-pub use design::{Connection, Design, Item};
 pub use error::DesignError;
 pub use examples::{EXAMPLES, Example, example};
 pub use file::FORMAT;
 pub use graph::zone_letter;
 pub use kind::Kind;
+pub use model::{Connection, Design, Item};
 pub use parameters::Parameter;
 pub use part::Part;
 pub use relevance::Setting;

@@ -6,6 +6,9 @@
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
+// The derives emit paths that start with `faultline_systems`.
+extern crate faultline_runtime as faultline_systems;
+
 mod audit;
 mod catalogue;
 mod confirmed;

@@ -5,16 +5,16 @@
 //! a worker, and the scripts in `static/debugger` draw its views.
 
 mod action;
-mod debugger;
 mod filter;
 mod history;
+mod machine;
 mod passes;
 mod replay;
 mod values;
 pub mod view;
 
 pub use action::{Action, Line, Moment, Step};
-pub use debugger::Debugger;
 pub use filter::Filter;
 pub use history::Subject;
+pub use machine::Debugger;
 pub use view::View;

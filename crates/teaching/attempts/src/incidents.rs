@@ -46,14 +46,23 @@ pub struct Incident {
     pub alert: String,
     /// The account of the real outage.
     pub post_mortem: PostMortem,
+    /// The interval at which the run is sampled.
     pub every: Span,
+    /// The condition on which the alert fires.
     pub fires: Expr,
+    /// The alert's `says`: a measurement that stays up to date.
     pub status: Template,
+    /// The running total of failed requests, which must never fall.
     pub failed: Expr,
+    /// The running total of lost writes, which may fall as they are recovered.
     pub lost: Expr,
+    /// The condition that must hold for good before the system counts as recovered.
     pub healthy: Expr,
+    /// The charts of all the dashboards, in order.
     pub charts: Vec<dashboard::Panel>,
+    /// The events that may appear on the timeline.
     pub events: Vec<Event>,
+    /// The runbook's entries.
     pub nodes: Vec<Runbook>,
     /// Each action's command and label.
     pub actions: Vec<(String, String)>,
@@ -62,9 +71,13 @@ pub struct Incident {
 /// An event that is added to the timeline when its condition first holds.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Event {
+    /// The condition, which is tested at each sample.
     pub when: Expr,
+    /// Its text on the timeline.
     pub says: Template,
+    /// Whether it is marked as a failure.
     pub is_bad: bool,
+    /// Whether it is hidden until after the diagnosis.
     pub is_secret: bool,
     /// The label of its band on the charts, and the condition that ends the band.
     pub shade: Option<(String, Expr)>,
@@ -73,10 +86,13 @@ pub struct Event {
 /// The runbook entry for some nodes.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Runbook {
+    /// The nodes that it describes, as the system names them.
     pub names: Vec<String>,
     /// One for each name, or none.
     pub labels: Vec<String>,
+    /// Their description, in plain text.
     pub about: String,
+    /// Live measurements, in which `target` is the node being inspected.
     pub facts: Vec<Template>,
 }
 

@@ -78,8 +78,11 @@ pub struct Goal {
     /// Attempts that must lose.
     #[serde(skip)]
     pub near_misses: Vec<Vec<String>>,
+    /// The explanation of why an attempt worked.
     pub won: Template,
+    /// Explanations of a loss, each with its condition. The first that applies is shown.
     pub lost: Vec<(Expr, Template)>,
+    /// The part of the goal that depends on its kind.
     pub terms: Terms,
 }
 
@@ -102,9 +105,13 @@ pub enum Kind {
 /// The allowed moves and the winning conditions, by kind.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub enum Terms {
+    /// The moves, stops and checklist of a *Break it* goal.
     Break(breaking::Terms),
+    /// The settings, trials and checklist of a *Tune it* goal.
     Tune(tuning::Terms),
+    /// The decisions of a *Be the algorithm* goal, or a prediction's one question.
     Decide(deciding::Terms),
+    /// The causes that a *Find the cause* goal offers.
     Diagnose(Vec<diagnosing::Cause>),
     /// A brief's terms, encoded by `faultline_attempts::briefs` so that other goals do not need that crate's
     /// code.
@@ -193,6 +200,7 @@ impl Goal {
         terms.stop_on.is_none().then_some(run)
     }
 
+    /// The time at which an attempt begins: the starting run's cursor.
     pub fn begins(&self) -> Time {
         Time::from_nanos(self.start.at)
     }

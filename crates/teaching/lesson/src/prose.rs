@@ -89,6 +89,7 @@ pub struct Link {
 }
 
 impl Link {
+    /// A link to a lesson's slug or an `https://` address.
     pub fn new(to: String, title: String) -> Self {
         Self { to, title }
     }
@@ -114,6 +115,7 @@ impl Link {
         Some(Block::Paragraph(sentence))
     }
 
+    /// The link as part of a paragraph, with its title as the text.
     pub fn inline(&self) -> Inline {
         Inline::Link {
             to: self.to.clone(),

@@ -45,6 +45,7 @@ pub struct Rules {
     pub probes: u32,
 }
 
+/// A circuit breaker's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
     /// Calls pass.

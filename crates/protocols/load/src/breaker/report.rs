@@ -21,6 +21,7 @@ pub enum Measure {
 /// The measurements of a run at its cursor.
 #[derive(Clone, Debug)]
 pub struct Report {
+    /// The requests' outcomes and latencies.
     pub measure: Measure,
     /// Attempts that were sent and failed.
     pub failed: u64,
@@ -28,14 +29,17 @@ pub struct Report {
     pub waited: Option<Span>,
     /// Attempts that have neither a response nor a timeout, and are not merely in flight.
     pub unanswered: u64,
+    /// The requests that are still open.
     pub waiting: Waiting,
     /// The longest time that a request took to succeed at its first attempt.
     pub slowest: Span,
-    /// Attempts that failed fast, and times that a breaker opened, while the server was up.
+    /// Attempts that failed fast while the server was up.
     pub rejected_while_up: u64,
+    /// Times that a breaker opened while the server was up.
     pub opened_while_up: u64,
     /// The errors that the server returned outside an outage.
     pub stray_errors: u64,
+    /// Whether the server has come back from an outage.
     pub has_recovered: bool,
     /// The share of finished requests that failed.
     pub failed_percent: f64,
@@ -44,6 +48,7 @@ pub struct Report {
 }
 
 impl Report {
+    /// Measures a run of this system.
     pub fn of(lab: &Lab) -> Self {
         Self::of_scene(lab.scene())
     }

@@ -59,14 +59,19 @@ const TOKEN: Ticks = 1_000_000_000 * RESOLUTION;
 /// A rate-limiting algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Algorithm {
+    /// Each request takes a token, and tokens return at a steady rate.
     #[choice("Token bucket")]
     TokenBucket,
+    /// Requests queue, and leave at a steady rate.
     #[choice("Leaky bucket")]
     LeakyBucket,
+    /// A count that starts again with each window.
     #[choice("Fixed window")]
     FixedWindow,
+    /// The time of every request in the last window.
     #[choice("Sliding log")]
     SlidingLog,
+    /// This window's count, plus a share of the previous one's.
     #[choice("Sliding counter")]
     SlidingCounter,
     /// A learner's program decides. The gate only logs the requests that passed, for the views.
@@ -115,10 +120,16 @@ impl Quota {
 /// The decision on a request. The algorithms give their durations in ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decision<T = Span> {
-    /// The request passes after `wait`, which is zero except in a leaky bucket.
-    Pass { wait: T },
-    /// The request is rejected. A retry passes after `retry_after`, unless another passes first.
-    Refuse { retry_after: T },
+    /// The request passes.
+    Pass {
+        /// Its delay, which is zero except in a leaky bucket.
+        wait: T,
+    },
+    /// The request is rejected.
+    Refuse {
+        /// The time after which a retry passes, unless another request passes first.
+        retry_after: T,
+    },
 }
 
 /// A rate limiter for one client, or for several that share a quota.

@@ -32,11 +32,14 @@ pub struct User {
 /// The measurements of a run at its cursor.
 #[derive(Clone, Debug)]
 pub struct Report {
+    /// Each user's own measurements.
     pub users: Vec<User>,
+    /// The requests that are still open.
     pub waiting: Waiting,
 }
 
 impl Report {
+    /// Measures a run of this system.
     pub fn of(lab: &Lab) -> Self {
         let run = lab.scene::<RateLimit>();
         let user = |(name, id)| {

@@ -75,6 +75,7 @@ pub enum Policy {
 /// A balancer's record of a server that is in service.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Worker {
+    /// The server.
     pub node: NodeId,
     /// Requests that were sent to it, and have neither been answered nor timed out.
     pub active: u32,
@@ -152,6 +153,7 @@ pub struct Picker {
 }
 
 impl Picker {
+    /// A picker that has picked nothing yet.
     pub fn new(policy: Policy) -> Self {
         Self {
             policy,

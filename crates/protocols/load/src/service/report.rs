@@ -64,13 +64,15 @@ fn has_hidden_failures(run: &Scene<Service>, members: &[Member]) -> bool {
 /// One server over the whole run. Queue lengths include the requests being served.
 #[derive(Clone, Debug)]
 pub struct Queue {
+    /// The server's name.
     pub server: Label,
     /// Its share of all requests, from 0 to 1.
     pub share: f64,
     /// Its speed as a multiple of the standard; 0 while it is down or paused.
     pub speed: f64,
-    /// The longest that its queue has been since it last started, and its length now.
+    /// The longest that its queue has been since it last started.
     pub peak: u32,
+    /// The length of its queue now.
     pub last: u32,
     /// The requests in it now that have not timed out.
     pub awaited: u32,
@@ -81,7 +83,9 @@ pub struct Queue {
 /// The measurements of a run at its cursor.
 #[derive(Clone, Debug)]
 pub struct Report {
+    /// The requests' outcomes and latencies.
     pub measure: Measure,
+    /// One for each server.
     pub queues: Vec<Queue>,
     /// The latency in the moving window; none if no request ended in it.
     pub recent: Option<Percentiles>,
@@ -93,13 +97,16 @@ pub struct Report {
     pub answered: u64,
     /// Requests that have neither a response nor a timeout, and are not merely in flight.
     pub unanswered: u64,
+    /// The requests that are still open.
     pub waiting: Waiting,
+    /// Requests that the balancer rejected, because no server was in service.
     pub refused_by_balancer: u64,
     /// For each server that the health checks took out of service, when they first did.
     pub removals: Vec<Time>,
 }
 
 impl Report {
+    /// Measures a run of this system.
     pub fn of(lab: &Lab) -> Self {
         let run = lab.scene::<Service>();
         let system = &run.system;

@@ -4,6 +4,7 @@ use faultline_runtime::{Lab, Scene};
 
 use super::Quorum;
 
+/// Measurements of a run beyond its metrics.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Summary {

@@ -7,6 +7,7 @@ use crate::commands::{Words, number};
 use crate::text::excerpt;
 use crate::{CommandError, CommandSpec, OwnCommand, ParamSpec, ReadCommand, Scene, System, Values};
 
+/// The usage of every command that sets a rate.
 pub const RATE_USAGE: &str = "rate <per-second>";
 /// The mark that a new rate leaves on charts.
 pub const RATE_MARK: &str = "Rate changed";
@@ -15,13 +16,14 @@ pub const NEVER: Span = Span::MAX;
 /// The lowest rate apart from zero, in requests per second.
 const RATE_MIN: f64 = 0.01;
 
-/// The commands of a system whose clients share one interval.
+/// Sets the rate of a system whose clients share one interval.
 pub const RATE: CommandSpec = CommandSpec {
     usage: RATE_USAGE,
     label: "Set the request rate",
     help: "Each client makes this many requests per second from now on, or fewer if it waits for \
            each response; 0 stops.",
 };
+/// Sets that interval itself.
 pub const EVERY: CommandSpec = CommandSpec {
     usage: "every <time>",
     label: "Set the request interval",

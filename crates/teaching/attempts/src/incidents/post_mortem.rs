@@ -8,10 +8,15 @@ use serde::{Deserialize, Serialize};
 pub struct PostMortem {
     /// The real times, each with what happened.
     pub timeline: Vec<(String, String)>,
+    /// The end of the sentence "This incident is modelled on …", without the full stop.
     pub modelled_on: String,
+    /// The operator's own account of the outage.
     pub source: Link,
+    /// The ways in which the model is simpler than the real system.
     pub simplified: Vec<String>,
+    /// The details that the author made up.
     pub invented: Vec<String>,
+    /// The lessons involved, which link back to the incident.
     pub lessons: Vec<Link>,
 }
 

@@ -25,11 +25,17 @@ const MAX_CAPTION: usize = 400;
 pub struct Plan {
     /// The base run. Its seed is the sweep's first seed, and the metric is read at its cursor.
     pub run: Run,
+    /// The number of consecutive seeds with which each point is run.
     pub seeds: u64,
+    /// The name of the parameter on the horizontal axis.
     pub param: String,
+    /// The parameter's values, in ascending order.
     pub values: Vec<String>,
+    /// The name of the metric on the vertical axis.
     pub metric: String,
+    /// The chart's lines, each of which is run at every value.
     pub lines: Vec<Variant>,
+    /// The chart's appearance, which does not affect the runs.
     pub style: Style,
 }
 
@@ -38,30 +44,47 @@ pub struct Plan {
 pub struct Variant {
     /// Empty to name it after what it sets.
     pub title: String,
+    /// The index of the base run's pane from which it starts.
     pub pane: u8,
+    /// Parameters that override the pane's, as names and values.
     pub set: Vec<(String, String)>,
+    /// A metric to plot instead of the plan's.
     pub metric: Option<String>,
+    /// An index into the palette, from 0 to 7; by default the line's own index.
     pub colour: Option<u8>,
 }
 
 /// The author's choices for the chart. Everything else follows from the system.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Style {
+    /// The parameter's axis.
     pub x: AxisStyle,
+    /// The metric's axis.
     pub y: AxisStyle,
+    /// A label for each of the parameter's values; empty to show the values themselves.
     pub ticks: Vec<String>,
+    /// A factor by which the metric is multiplied for display.
     pub scale: Option<f64>,
+    /// The low and high ends of the vertical axis; none to fit the data.
     pub range: Option<(f64, f64)>,
+    /// Horizontal lines, each with its label and its value in the chart's unit.
     pub levels: Vec<(String, f64)>,
+    /// The index of the value at which the slider starts; by default the middle one.
     pub selected: Option<u32>,
+    /// Text for beneath the chart; may be empty.
     pub caption: String,
+    /// Whether to leave out the formulas' predictions, as `theory = false` asks.
     pub hides_theory: bool,
 }
 
+/// The author's choices for one axis.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct AxisStyle {
+    /// Empty to name the axis after its parameter or metric.
     pub label: String,
+    /// A unit to show instead of the parameter's or metric's own.
     pub unit: Option<String>,
+    /// Whether it is logarithmic. By default only `x` is, and only if its values crowd the low end.
     pub log: Option<bool>,
 }
 
@@ -76,6 +99,7 @@ pub struct StepSweep {
 }
 
 impl StepSweep {
+    /// Attaches a sweep to the step with this id.
     pub fn new(step: String, plan: Plan) -> Self {
         Self { step, plan }
     }
@@ -382,12 +406,14 @@ impl Plan {
     }
 }
 
+/// Looks up a system's parameter, or fails with a message for the sweep's author.
 pub fn param_named(system: &SystemInfo, name: &str) -> Result<&'static ParamSpec, SweepError> {
     let found = system.params.iter().find(|spec| spec.name == name);
     let names = || system.params.iter().map(|spec| spec.name).collect();
     found.ok_or_else(|| unknown(system, "parameter", name, names()))
 }
 
+/// Checks that a system has a numeric metric of this name, so that it can be plotted.
 pub fn check_metric(system: &SystemInfo, name: &str) -> Result<(), SweepError> {
     // Start a run to find which metrics are text. Skip that for a Python protocol, whose metrics
     // have no type until its program runs.

@@ -120,6 +120,7 @@ impl Curves {
         }
     }
 
+    /// The name of the vertical axis.
     pub fn y_label(&self) -> String {
         match self.plan.style.y.label.as_str() {
             "" => metric_label(&self.plan.metric, self.metric_unit()),

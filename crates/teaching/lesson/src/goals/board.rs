@@ -69,6 +69,7 @@ pub struct Line {
 }
 
 impl Line {
+    /// An item with its requirement, its measured value and its status.
     pub fn new(says: String, shows: String, mark: Mark) -> Self {
         Self { says, shows, mark }
     }
@@ -88,6 +89,7 @@ pub enum Mark {
 }
 
 impl Mark {
+    /// The mark of an item that is settled: met or missed.
     pub fn of(is_met: bool) -> Self {
         if is_met { Self::Met } else { Self::Missed }
     }
@@ -115,6 +117,7 @@ pub struct Verdict {
 }
 
 impl Verdict {
+    /// A win or a loss, with a short heading and the reason for it.
     pub fn new(is_won: bool, heading: String, reason: String) -> Self {
         Self {
             is_won,

@@ -22,22 +22,30 @@ use crate::goals::{Goal, MAX_MOVES, moves_text};
 const STOP_AT_FLIGHT_FRACTION: f64 = 0.45;
 const HOW_TO_SPLIT: &str = "Cutting off a node and moving others across to it is one move.";
 
+/// The terms of a *Break it* goal, in which the learner acts on nodes and messages.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Terms {
+    /// The goal's `moves`: the actions that the learner may take.
     pub rules: Vec<Rule>,
+    /// The most moves in an attempt; none leaves only the limit that every goal has.
     pub max_moves: Option<usize>,
+    /// The conditions that win the goal.
     pub checklist: Checklist,
+    /// The text of the button that lets time run, until a stop changes it.
     pub button: String,
     /// Fixed times at which the run pauses for the learner, in order, each with the button's text
     /// from then on.
     pub stops: Vec<(Time, String)>,
+    /// The interval between regular stops, if there are any.
     pub stop_every: Option<Span>,
+    /// A condition on a trace event. The run pauses after each event that meets it.
     pub stop_on: Option<Expr>,
     /// After a move, skip a regular stop that comes too soon for the move's effect to show.
     pub plays_out: bool,
 }
 
 impl Terms {
+    /// Terms with no moves or stops yet, and the default button.
     pub fn new(checklist: Checklist) -> Self {
         Self {
             rules: Vec::new(),

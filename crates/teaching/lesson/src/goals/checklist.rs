@@ -8,27 +8,38 @@ use crate::goals::expr::{Expr, Function, Template};
 use crate::goals::replay::{Replay, seek};
 use crate::goals::scope::Scope;
 
+/// The conditions that a run must meet to win a goal.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Checklist {
+    /// The requirements, all of which must be met. Their order matters to `then`.
     pub items: Vec<Item>,
     /// Ends an attempt early.
     pub ends: Option<Expr>,
 }
 
+/// One requirement of a checklist.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Item {
+    /// The requirement, in words.
     pub says: String,
+    /// A measurement to show beside it; may be empty.
     pub shows: Template,
+    /// The moments at which the condition must hold.
     pub when: When,
+    /// The expression given as its `end`, `once`, `then` or `always`.
     pub condition: Expr,
 }
 
 /// When an item's condition must hold.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
 pub enum When {
+    /// At the end of the attempt.
     End,
+    /// At some moment.
     Once,
+    /// At some moment, once the `once` or `then` item before it is met.
     Then,
+    /// Throughout. The attempt ends as soon as it does not hold.
     Always,
 }
 

@@ -21,31 +21,46 @@ use crate::goals::variants::Variants;
 /// flight that the message has covered by then.
 const SHOW_AT_FLIGHT_FRACTION: f64 = 0.75;
 
+/// The terms of a *Be the algorithm* goal, or of a prediction.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Terms {
     /// The condition that selects the trace events at which the learner decides. It is none for a
     /// prediction, a goal with one question that is asked at the start and whose answer is read at
     /// the end.
     pub decision: Option<Expr>,
+    /// The number of decisions in an attempt.
     pub rounds: usize,
+    /// The most wrong choices with which the goal is still solved.
     pub mistakes: usize,
     /// Seeds that earlier versions of the goal used. Attempts made with them still count.
     pub earlier_seeds: Vec<u64>,
+    /// The recipe that makes each attempt a new problem; none if the run is always the same.
     pub variants: Option<Variants>,
+    /// The question put at each decision.
     pub ask: Template,
+    /// The answers on offer, which are the same in every round.
     pub choices: Vec<Choice>,
+    /// The value of the right choice.
     pub answer: Expr,
+    /// A condition under which another `choice` is right too, which allows for ties.
     pub accept: Option<Expr>,
+    /// The explanation shown after each choice.
     pub because: Template,
+    /// A command, such as `route {choice}`, that makes the run follow the learner's choice.
     pub command: Option<String>,
+    /// The time that runs on after a choice; by default, most of a sent message's flight.
     pub show: Option<Span>,
 }
 
+/// An answer that the learner can give.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Choice {
+    /// Its name in scripts and expressions, which is compared with `answer`.
     pub value: String,
+    /// The text of its button.
     pub label: String,
+    /// A node that the learner can click to make this choice.
     pub node: Option<String>,
 }
 
@@ -71,6 +86,7 @@ impl Terms {
 }
 
 impl Choice {
+    /// The command that gives this answer.
     pub fn command(&self) -> String {
         format!("{ANSWER} {}", self.value)
     }

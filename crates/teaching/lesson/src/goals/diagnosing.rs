@@ -14,16 +14,21 @@ use crate::goals::expr::Template;
 use crate::goals::game::{Game, GoalSession, go_to};
 use crate::goals::replay::Replay;
 
+/// A possible cause that a *Find the cause* goal offers.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Cause {
+    /// Its name in commands and scripts.
     pub value: String,
+    /// The text of its button.
     pub label: String,
+    /// A longer description; may be empty.
     pub detail: String,
     /// The evidence against it; none for the real cause.
     pub refuted: Option<Template>,
 }
 
 impl Cause {
+    /// The command that names this as the cause.
     pub fn command(&self) -> String {
         format!("{ANSWER} {}", self.value)
     }

@@ -35,35 +35,46 @@ pub struct Repeated<T> {
     /// An expression that gives a list. The entry is repeated for each element, with the variables
     /// `item` and `index` bound.
     pub each: Option<Expr>,
+    /// The entry's `if`. A repetition is left out unless it holds.
     pub condition: Option<Expr>,
+    /// The entry itself, whose expressions are evaluated for each repetition.
     pub entry: T,
 }
 
+/// A command of a timeline, whose time and text can depend on the drawn values.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Command {
     /// In seconds.
     pub at: Expr,
+    /// The command, which is filled in by [`fill_exact`].
     pub text: Template,
 }
 
 /// The outcome of a [`Draw`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawn {
+    /// Each name with the value drawn for it.
     pub values: Bindings,
+    /// The base run, with the drawn parameters and commands applied.
     pub run: Run,
 }
 
 /// A mistake by the goal's author that a draw has revealed.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum DrawError {
+    /// Every attempt failed a condition under `where`.
     #[error("none of {MAX_ATTEMPTS} draws meets the conditions under where")]
     Impossible,
+    /// A drawn name, or a part of a text, evaluates to `None`. The string says which.
     #[error("{0} has no value")]
     NoValue(String),
+    /// A time is not a number of seconds in the allowed range.
     #[error("{0} is not a time from 0 to {MAX_SECONDS} seconds")]
     NotATime(String),
+    /// An `each` gives this value instead of a list.
     #[error("each must be a list, but is {0}")]
     NotAList(String),
+    /// Evaluating an expression revealed the mistake that this message describes.
     #[error("{0}")]
     Flaw(String),
 }

@@ -11,14 +11,20 @@ use serde::{Deserialize, Serialize};
 /// The value of an expression. True and false are 1 and 0.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub enum Value {
+    /// A missing value, such as a metric that does not exist yet.
     None,
+    /// A number, a truth value or a time in seconds.
     Number(f64),
+    /// A string. One that spells a number or a time equals that number.
     Text(String),
+    /// A list, which reads "1, 2 and 3" in a text.
     List(Vec<Value>),
 }
 
+/// An expression, translated from the Python syntax that `docs/goals.md` describes.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub enum Expr {
+    /// A constant.
     Literal(Value),
     /// A name that the goal's kind provides, such as `choice`.
     Variable(String),
@@ -26,6 +32,7 @@ pub enum Expr {
     EventField(String),
     /// A field of the event that caused it.
     CauseField(String),
+    /// An operator or a built-in function, with its arguments.
     Call(Function, Vec<Expr>),
     /// A search of the trace for events with these fields.
     Events(Pick, Vec<(String, Expr)>),
@@ -34,13 +41,17 @@ pub enum Expr {
 /// The result of a search: the number of events found, or a field of the first or the last.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub enum Pick {
+    /// The number of matching events, written `count(…)`.
     Count,
+    /// The named field of the earliest match, written `first(…).field`.
     First(String),
+    /// The named field of the latest match, written `last(…).field`.
     Last(String),
 }
 
 /// Operators and built-in functions.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
+#[expect(missing_docs, reason = "docs/goals.md describes each function")]
 pub enum Function {
     And,
     Or,
@@ -113,8 +124,10 @@ pub type Bindings = Vec<(String, Value)>;
 pub type Template = Vec<Expr>;
 
 impl Expr {
+    /// The condition that always holds.
     pub const TRUE: Self = Self::Literal(Value::Number(1.0));
 
+    /// A string literal.
     pub fn text(text: &str) -> Self {
         Self::Literal(text.into())
     }
@@ -154,6 +167,7 @@ impl Expr {
 }
 
 impl Value {
+    /// Whether it is true as in Python, except that `'False'` and `'false'` are false too.
     pub fn is_true(&self) -> bool {
         match self {
             Self::None => false,
@@ -188,6 +202,7 @@ impl Value {
         }
     }
 
+    /// The `==` operator: equality by [`Value::compare`], item by item for lists.
     pub fn equals(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::List(a), Self::List(b)) => {
@@ -197,6 +212,7 @@ impl Value {
         }
     }
 
+    /// The `in` operator: whether `part` is an item of this list or a substring of this text.
     pub fn contains(&self, part: &Self) -> bool {
         match self {
             Self::List(items) => items.iter().any(|item| item.equals(part)),

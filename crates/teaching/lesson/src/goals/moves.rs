@@ -16,31 +16,43 @@ use split::Split;
 /// One entry of a goal's `moves`.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Rule {
+    /// The moves that it allows.
     pub grant: Grant,
     /// The nodes that the rule applies to. If empty, verbs apply to all nodes, and a command is
     /// offered as a button.
     pub nodes: Vec<String>,
+    /// Selects the messages that its verbs apply to, by the `event` that sent each.
     pub messages: Expr,
+    /// The rule's `if`, in which `target` is the node in question.
     pub condition: Expr,
+    /// The most times that an attempt may use it; none for no limit of its own.
     pub limit: Option<usize>,
     /// Time runs to the next stop after such a move.
     pub advance: bool,
+    /// The tooltip of its moves; may be empty.
     pub detail: String,
 }
 
+/// The moves that a rule allows.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub enum Grant {
+    /// Built-in moves, as listed under `do`.
     Verbs(Vec<Verb>),
+    /// A terminal command, offered on each of the rule's nodes or as a button.
     Command {
+        /// The command, in which `{node}` stands for the node's name.
         command: String,
+        /// The text of its menu item or button.
         label: String,
     },
     /// A puzzle accepts every fault of its kinds, including those that no menu offers.
     Faults(Vec<FaultKind>),
 }
 
+/// A built-in move on a node, a message or the network.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(rename_all = "lowercase")]
+#[expect(missing_docs, reason = "docs/goals.md describes each move")]
 pub enum Verb {
     Crash,
     Restart,
@@ -94,6 +106,7 @@ impl Verb {
 }
 
 impl Rule {
+    /// A rule that allows these moves without any restriction.
     pub fn new(grant: Grant) -> Self {
         Self {
             grant,

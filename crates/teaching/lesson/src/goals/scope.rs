@@ -45,6 +45,7 @@ struct Snapshot(Lab, Rc<OnceCell<Readings>>);
 /// The context in which expressions are evaluated: one moment of an attempt, and its variables.
 #[derive(Clone)]
 pub struct Scope<'a> {
+    /// The run, with its cursor at this moment.
     pub lab: &'a Lab,
     /// The moves so far.
     pub moves: &'a [TimedCommand],
@@ -58,6 +59,7 @@ pub struct Scope<'a> {
 }
 
 impl Memory {
+    /// An empty memory for an attempt that begins at a lab's cursor.
     pub fn new(start: &Lab) -> Self {
         Self {
             start: Snapshot(start.clone(), Rc::default()),
@@ -103,6 +105,7 @@ impl Memory {
         }
     }
 
+    /// The first authoring mistake that evaluation has revealed, if any.
     pub fn flaw(&self) -> Option<String> {
         self.flaw.get().cloned()
     }
@@ -129,6 +132,7 @@ impl Memory {
 }
 
 impl<'a> Scope<'a> {
+    /// A copy of this scope in which `event` is this trace event.
     pub fn about(&self, event: &'a LogEntry) -> Self {
         Self {
             event: Some(event),
@@ -136,15 +140,18 @@ impl<'a> Scope<'a> {
         }
     }
 
+    /// Sets the trace event that expressions see as `cause`.
     pub fn caused_by(self, cause: Option<&'a LogEntry>) -> Self {
         Self { cause, ..self }
     }
 
+    /// Adds a variable, which shadows any earlier one of the same name.
     pub fn with(mut self, name: impl Into<Cow<'static, str>>, value: impl Into<Value>) -> Self {
         self.variables.push((name.into(), Rc::new(value.into())));
         self
     }
 
+    /// Whether a condition is true at this moment.
     pub fn holds(&self, condition: &Expr) -> bool {
         self.value(condition).is_true()
     }
@@ -157,6 +164,7 @@ impl<'a> Scope<'a> {
             .collect()
     }
 
+    /// Fills in a template, and notes a flaw if one of its values does not exist.
     pub fn fill(&self, template: &[Expr]) -> String {
         self.try_fill(template).unwrap_or_else(|| {
             let text: String = template
@@ -168,6 +176,7 @@ impl<'a> Scope<'a> {
         })
     }
 
+    /// Evaluates an expression. One that has no value gives [`Value::None`].
     pub fn value(&self, expr: &Expr) -> Value {
         let value = match expr {
             Expr::Literal(value) => Some(value.clone()),
@@ -409,6 +418,7 @@ impl<'a> Scope<'a> {
         node.ok()
     }
 
+    /// Records an authoring mistake for lint to report. Only the first is kept.
     pub fn note_flaw(&self, flaw: String) {
         self.memory.flaw.get_or_init(|| flaw);
     }

@@ -87,6 +87,7 @@ pub fn evaluate(session: &dyn GoalSession, start: &Run, text: &str) -> Result<St
 }
 
 impl<'a> Translator<'a> {
+    /// A translator that knows a system, a goal's `let` table and the other names in scope.
     pub fn new(
         system: &'a SystemInfo,
         names: BTreeMap<&'a str, &'a str>,
@@ -111,6 +112,7 @@ impl<'a> Translator<'a> {
         self
     }
 
+    /// Parses and translates an expression, or fails with a message for its author.
     pub fn expression(&mut self, text: &str) -> Result<Expr, String> {
         let line = text.trim().replace(['\r', '\n'], " ");
         check_nesting(&line).map_err(|problem| problem.message)?;

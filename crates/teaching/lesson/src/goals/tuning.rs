@@ -17,18 +17,25 @@ use crate::goals::game::{Game, GoalSession, go_to};
 use crate::goals::replay::{Replay, moves_in};
 use crate::theory::prediction;
 
+/// The terms of a *Tune it* goal, in which the learner's settings are tested on several runs.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Terms {
+    /// The one to three parameters that the learner chooses.
     pub settings: Vec<Setting>,
     /// The runs on which the settings are tested. The first is the starting run.
     pub trials: Vec<Trial>,
+    /// The conditions that every trial must meet.
     pub checklist: Checklist,
+    /// The goal's `chart`, which needs there to be only one setting.
     pub plot: Option<Plot>,
 }
 
+/// A parameter that the learner chooses from a list of values.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Setting {
+    /// The system's name for the parameter.
     pub param: String,
+    /// The name that the learner sees.
     pub label: String,
     /// Each value with its label.
     pub values: Vec<(String, String)>,
@@ -37,17 +44,26 @@ pub struct Setting {
 /// How one of the runs differs from the starting run.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Trial {
+    /// The scenario's name, such as "node 2 crashes"; empty for the starting run with any seed.
     pub scenario: String,
+    /// The seed, which replaces the starting run's.
     pub seed: u64,
+    /// Parameters that override the starting run's, as names and values.
     pub params: Vec<(String, String)>,
+    /// Commands that are added to its timeline.
     pub commands: Vec<TimedCommand>,
 }
 
+/// A chart of an expression's worst result for each value that the learner has tried.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Plot {
+    /// The expression that is measured in each trial.
     pub value: Expr,
+    /// The name of the measured quantity.
     pub label: String,
+    /// The bound given as `at_most` or `at_least`.
     pub target: f64,
+    /// Whether the target is `at_most`, so that the highest result is the worst.
     pub is_ceiling: bool,
 }
 
@@ -91,6 +107,7 @@ impl Setting {
         index.ok_or_else(|| format!("its {} is not one of the goal's values", self.param))
     }
 
+    /// The command, `param=value`, that chooses the value at this index.
     pub fn command(&self, index: usize) -> String {
         format!("{}={}", self.param, self.values[index].0)
     }

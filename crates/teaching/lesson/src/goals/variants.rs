@@ -37,14 +37,19 @@ pub struct Variants {
 /// A fair variant: one that cannot be won by always giving the same answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variant {
+    /// The drawn run, with which an attempt begins.
     pub start: Run,
+    /// A script that wins it.
     pub solution: Vec<String>,
 }
 
+/// The reason that a variant could not be made.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum VariantError {
+    /// The goal has no `variants` table.
     #[error("this goal has no variants")]
     Fixed,
+    /// Drawing its values, parameters or timeline failed.
     #[error(transparent)]
     Draw(#[from] DrawError),
     /// The goal's author has made a mistake.
@@ -53,6 +58,7 @@ pub enum VariantError {
     /// This draw happens to be unsuitable, for example because it has too few decisions.
     #[error("{0}")]
     Unfair(String),
+    /// Every candidate was unfair, the last one for this reason.
     #[error("none of {MAX_CANDIDATES} candidates is fair; in the last, {0}")]
     NoneFair(String),
 }
@@ -65,6 +71,7 @@ impl Goal {
         Some((terms, terms.variants.as_ref()?))
     }
 
+    /// Whether it has a `variants` table, which makes each new attempt a new problem.
     pub fn has_variants(&self) -> bool {
         self.variation().is_some()
     }

@@ -1,5 +1,7 @@
 //! The layout of `article.toml`. Unknown names are refused.
 
+#![expect(missing_docs, reason = "docs/lessons.md describes each key")]
+
 use std::collections::BTreeMap;
 
 use faultline_sim::Time;

@@ -51,11 +51,13 @@ pub const SWEEPS: &str = "sweeps.toml";
 pub const DESIGN_END: &str = ".design.toml";
 /// The file name suffixes of programs. Folders from earlier releases have `.star` files.
 const PROGRAM_SUFFIXES: [&str; 2] = [".py", ".star"];
-/// The file names of the learner's starting program and, below it, of the solution that passes
-/// every check.
+/// The file name of the learner's starting program.
 pub const STARTER: &str = "starter.py";
+/// The file name of the solution, which passes every check.
 pub const SOLUTION: &str = "solution.py";
+/// The name of [`STARTER`] in folders from earlier releases.
 pub const OLD_STARTER: &str = "starter.star";
+/// The name of [`SOLUTION`] in folders from earlier releases.
 pub const OLD_SOLUTION: &str = "solution.star";
 /// The file name prefix of plausible but incorrect programs, which must fail a step.
 pub const WRONG_START: &str = "wrong-";
@@ -64,11 +66,17 @@ pub const RIGHT_START: &str = "right-";
 
 /// A lesson's folder with its files.
 pub struct Folder<'a> {
+    /// The folder's name, such as `05-sharding`.
     pub slug: &'a str,
+    /// The number with which that name begins.
     pub number: u32,
+    /// Its `lesson.toml`.
     pub toml: Source<'a>,
+    /// Its `lesson.md`.
     pub md: Source<'a>,
+    /// Its `tests.toml`, if it has one.
     pub tests: Option<Source<'a>>,
+    /// Its `sweeps.toml`, if it has one.
     pub sweeps: Option<Source<'a>>,
     /// The folder's programs, by file name.
     pub programs: BTreeMap<&'a str, Source<'a>>,

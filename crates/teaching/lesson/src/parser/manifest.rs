@@ -1,5 +1,7 @@
 //! `lesson.toml`: the machine-readable part of a lesson. Unknown names are refused.
 
+#![expect(missing_docs, reason = "docs/lessons.md describes each key")]
+
 use std::collections::BTreeMap;
 use std::fmt;
 

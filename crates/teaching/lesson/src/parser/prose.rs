@@ -20,7 +20,9 @@ pub const MAX_EVENT: usize = 90;
 /// All of `lesson.md`.
 #[derive(Default)]
 pub struct Prose {
+    /// The blocks before the first step.
     pub intro: Vec<Block>,
+    /// The steps' texts, in the file's order.
     pub steps: Vec<StepProse>,
     /// The blocks under each of `SECTIONS`.
     pub sections: [Vec<Block>; 3],
@@ -28,8 +30,11 @@ pub struct Prose {
 
 /// A step's heading, `## Heading {#step-id}`, with the text beneath it.
 pub struct StepProse {
+    /// The `step-id` in the heading's braces.
     pub id: String,
+    /// The heading's text, which is shown above the stage.
     pub event: String,
+    /// The heading's byte range in the file, for diagnostics.
     pub span: Range<usize>,
     /// Its first paragraph.
     pub say: Vec<Inline>,

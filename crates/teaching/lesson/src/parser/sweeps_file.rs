@@ -1,5 +1,7 @@
 //! The layout of `sweeps.toml`. Unknown names are refused.
 
+#![expect(missing_docs, reason = "docs/lessons.md describes each key")]
+
 use serde::Deserialize;
 use toml::Spanned;
 

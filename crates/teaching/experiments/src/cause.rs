@@ -167,7 +167,7 @@ pub(crate) fn setting_phrase(topic: &dyn Topic, spec: &ParamSpec, value: Value) 
         _ if has_acronym || value == Value::Span(Span::ZERO) => {
             format!("{} set to {text}", quoted(label))
         }
-        (Value::Span(_), "every") => format!("{article} {noun} {text}"),
+        (Value::Span(_), "every") if !noun.contains(" a ") => format!("{article} {noun} {text}"),
         (Value::Span(_), "timeout" | "latency" | "interval" | "backoff" | "time" | "delay") => {
             format!("{article} {noun} of {text}")
         }

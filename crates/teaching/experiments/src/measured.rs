@@ -1,7 +1,7 @@
 //! Measures both runs of an experiment, once, over the same period.
 
 use faultline_sim::Time;
-use faultline_systems::Lab;
+use faultline_systems::{Lab, PropertyState};
 
 use crate::cause::Cause;
 use crate::template::{Claim, Reference, Side, Template, TemplateError};
@@ -95,7 +95,8 @@ impl<'a> Measured<'a> {
         template.fill(&lookup, claims)
     }
 
-    /// Whether the change has left every figure of every pane as it was.
+    /// Whether the change has left every figure of every pane as it was, and the same properties
+    /// violated.
     pub fn is_idle(&self) -> bool {
         let mut pairs = self.before.iter().zip(&self.after);
         let is_outcome = |figure: &&Figure| self.topic.is_outcome(&figure.name);
@@ -103,7 +104,9 @@ impl<'a> Measured<'a> {
             let earlier = old.measured().filter(is_outcome);
             earlier.eq(new.measured().filter(is_outcome))
         };
-        self.cause.is_some() && pairs.all(is_same)
+        let Comparison { after, before, .. } = self.comparison;
+        let has_same_violations = |before| violated(before) == violated(after);
+        self.cause.is_some() && pairs.all(is_same) && before.is_none_or(has_same_violations)
     }
 
     /// The topic's reason why the one setting that was changed has made no difference to some
@@ -150,4 +153,14 @@ impl<'a> Measured<'a> {
         let affected: Vec<usize> = all.iter().copied().filter(differs).collect();
         if affected.is_empty() { all } else { affected }
     }
+}
+
+/// The properties that each pane of a run violates.
+fn violated(outcome: &Outcome) -> Vec<Vec<&'static str>> {
+    let in_pane = |lab: &Lab| {
+        let mut reports = lab.properties();
+        reports.retain(|report| matches!(report.state, PropertyState::Violated { .. }));
+        reports.iter().map(|report| report.name).collect()
+    };
+    outcome.labs().iter().map(in_pane).collect()
 }

@@ -202,6 +202,19 @@ fn a_protocols_wrong_metric_or_headline_is_contradicted_by_its_events() {
 }
 
 #[test]
+fn a_change_that_only_violates_a_property_has_made_a_difference() {
+    let systems = course().systems();
+    let system = systems.iter().find(|system| system.name == "vector-clocks");
+    let [before, mut after] =
+        [(); 2].map(|()| opened(playground::opening(system.unwrap()), record));
+    after.set("clock", "lamport").unwrap();
+    record(&mut after);
+    let sentence = Checked::of([&before, &after]).summary.sentence;
+    assert!(sentence.violation.is_some(), "{sentence}");
+    assert!(!sentence.result.contains("no difference"), "{sentence}");
+}
+
+#[test]
 fn nothing_is_ticked_until_some_work_has_been_done() {
     let systems = course().systems();
     let leases = systems.iter().find(|system| system.name == "leases");

@@ -236,9 +236,11 @@ fn after_split(runs: &Runs) -> Vec<Finding> {
     } else if !now.has("election_follows") && now.number("leaders") <= 1.0 {
         findings.push(Rank::Effect.says("no election follows"));
     }
+    let is_named = now.has("successor") && now.number("successor") == now.number("leader");
+    let is_agreed = now.has("leaders") && now.number("followers") == now.number("nodes_up");
     if now.number("leaders") > 1.0 {
         findings.push(Rank::Harm.says("the run ends with {leaders} leaders{instead of leaders}"));
-    } else if now.has("leaders") && now.number("followers") == now.number("nodes_up") {
+    } else if is_agreed && !is_named {
         findings.push(Rank::Effect.says("node {leader} leads in the end"));
     }
     findings

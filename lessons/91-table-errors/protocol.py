@@ -306,25 +306,27 @@ def queue(cluster: Cluster, name: str) -> float:
 
 @metric
 def requests(cluster: Cluster) -> int:
-    """Requests that customers have sent."""
+    """Requests that customers have sent (a crash resets a node's count)."""
     return total(cluster, Customers, "sent")
 
 
 @metric
 def served(cluster: Cluster) -> int:
-    """Customer requests that succeeded."""
+    """Customer requests that succeeded (a crash resets a node's count)."""
     return total(cluster, Customers, "served")
 
 
 @metric
 def unanswered(cluster: Cluster) -> int:
-    """Customer requests that got no response."""
+    """Customer requests that got no response (a crash resets a node's
+    count)."""
     return total(cluster, Customers, "unanswered")
 
 
 @metric
 def failed(cluster: Cluster) -> int:
-    """Customer requests that were refused or got no response."""
+    """Customer requests that were refused or got no response (a crash resets a
+    node's count)."""
     return total(cluster, Customers, "refused") + unanswered(cluster)
 
 
@@ -336,31 +338,36 @@ def in_service(cluster: Cluster) -> int:
 
 @metric
 def routine_checks(cluster: Cluster) -> int:
-    """Membership checks received from servers in service."""
+    """Membership checks received from servers in service (a crash resets a
+    node's count)."""
     return total(cluster, Metadata, "routine")
 
 
 @metric
 def other_checks(cluster: Cluster) -> int:
-    """Membership checks received from servers out of service."""
+    """Membership checks received from servers out of service (a crash resets a
+    node's count)."""
     return total(cluster, Metadata, "repeated")
 
 
 @metric
 def answers(cluster: Cluster) -> float:
-    """Requests that the metadata service has answered, however late."""
+    """Requests that the metadata service has answered, however late (a crash
+    resets a node's count)."""
     return queue(cluster, "served")
 
 
 @metric
 def replies(cluster: Cluster) -> int:
-    """Answers that have reached storage servers, however late."""
+    """Answers that have reached storage servers, however late (a crash resets a
+    node's count)."""
     return total(cluster, Zone, "replies")
 
 
 @metric
 def confirmed(cluster: Cluster) -> int:
-    """Membership checks that were answered in time."""
+    """Membership checks that were answered in time (a crash resets a node's
+    count)."""
     return total(cluster, Zone, "confirmed")
 
 

@@ -317,43 +317,47 @@ def total(cluster: Cluster, cls: type[Node], name: str) -> int:
 
 @metric
 def requests(cluster: Cluster) -> int:
-    """Pages that visitors have asked for."""
+    """Pages that visitors have asked for (a crash resets a node's count)."""
     return total(cluster, Visitors, "sent")
 
 
 @metric
 def served(cluster: Cluster) -> int:
-    """Pages that loaded."""
+    """Pages that loaded (a crash resets a node's count)."""
     return total(cluster, Visitors, "served")
 
 
 @metric
 def failed(cluster: Cluster) -> int:
-    """Pages that failed, or whose visitors were turned away."""
+    """Pages that failed, or whose visitors were turned away (a crash resets a
+    node's count)."""
     return total(cluster, Visitors, "failed")
 
 
 @metric
 def invalid_reads(cluster: Cluster) -> int:
-    """Invalid values that web servers have read."""
+    """Invalid values that web servers have read (a crash resets a node's
+    count)."""
     return total(cluster, WebServers, "invalid")
 
 
 @metric
 def queries(cluster: Cluster) -> int:
-    """Queries sent to the database."""
+    """Queries sent to the database (a crash resets a node's count)."""
     return total(cluster, WebServers, "queries")
 
 
 @metric
 def query_errors(cluster: Cluster) -> int:
-    """Queries that were refused or timed out."""
+    """Queries that were refused or timed out (a crash resets a node's
+    count)."""
     return total(cluster, WebServers, "errors")
 
 
 @metric
 def answers(cluster: Cluster) -> int:
-    """Queries that the database has answered."""
+    """Queries that the database has answered (a crash resets a node's
+    count)."""
     return sum(node.queue["served"] for node in cluster.running(Databases))
 
 

@@ -1,6 +1,6 @@
 //! Embeds the course and the page's source in the executable.
 //!
-//! The course is here and not in `faultline_compiler::course_files`, so that editing a lesson does not rebuild the
+//! The course is here and not in `faultline-compiler`, so that editing a lesson does not rebuild the
 //! lesson compiler.
 
 use std::path::{Path, PathBuf};

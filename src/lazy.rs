@@ -1,9 +1,9 @@
 //! Lazy loading of code that a first visit does not need.
 //!
-//! The linked program is split by what each entry point can reach. Activities, each system's drawing
-//! code and the checkers are therefore reached only through trait objects or lists of their own. The
-//! service worker keeps an opened lesson with every part that its later steps can need, so add a part
-//! that few lessons use to `FEATURES` in `static/sw.js`.
+//! The linked program is split by what each entry point can reach. Activities, each system's
+//! drawing code and the checkers are therefore reached only through trait objects or lists of their
+//! own. The service worker keeps an opened lesson with every part that its later steps can need, so
+//! add a part that few lessons use to `FEATURES` in `static/sw.js`.
 
 /// `lazy! { part: fn name() -> … { … } }` declares a function that is asynchronous for its callers.
 ///

@@ -1,7 +1,7 @@
 //! Embeds the course and the page's source in the executable.
 //!
-//! The course is here and not in `faultline-compiler`, so that editing a lesson does not rebuild the
-//! lesson compiler.
+//! The course is here and not in `faultline-compiler`, so that editing a lesson does not rebuild
+//! the lesson compiler.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};

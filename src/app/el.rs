@@ -3,7 +3,8 @@
 //! Unlike `html!`, a builder can be passed on and extended, and it puts every text in an element of
 //! its own, which keeps a translated page working. `html!` is still used to instantiate components.
 //!
-//! A browser that translates a page replaces its text nodes, which Yew can then no longer update, so
+//! A browser that translates a page replaces its text nodes, which Yew can then no longer update,
+//! so
 //! `text` wraps each string in a `<bdi>` that is replaced when the string changes. `child_some` and
 //! `children` always take one position, so later siblings keep their elements and focus.
 

@@ -52,8 +52,8 @@ pub fn offline_button(id: &'static str) -> El {
         }))
 }
 
-/// Matches [`faultline_session::sharing::menu::html`], which writes the static pages' menu, and adds *Use
-/// offline* for a phone, whose footer is a long way down.
+/// Matches [`faultline_session::sharing::menu::html`], which writes the static pages' menu, and
+/// adds *Use offline* for a phone, whose footer is a long way down.
 fn menu(site: &Site, current: Option<Entry>) -> El {
     let item = |entry| {
         let link = link(entry)

@@ -1,5 +1,5 @@
-//! A lesson's prose as elements. `faultline_session::exports::html` writes the markup, and escapes all text
-//! in it.
+//! A lesson's prose as elements. `faultline_session::exports::html` writes the markup, and escapes
+//! all text in it.
 
 use faultline_lesson::{Block, Inline, Step};
 use faultline_session::exports::html;

@@ -99,7 +99,8 @@ impl Source {
     }
 }
 
-/// The part of a published [`faultline_lesson::test_runner::Specification`] from which the rest is derived.
+/// The part of a published [`faultline_lesson::test_runner::Specification`] from which the rest is
+/// derived.
 #[derive(Deserialize)]
 struct Specification {
     suite: Suite,

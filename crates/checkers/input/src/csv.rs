@@ -2,7 +2,8 @@
 //!
 //! Files are written as RFC 4180 says, with commas and CRLF. A text that a spreadsheet would take
 //! for a formula gets an apostrophe in front, as OWASP recommends against "CSV injection", because
-//! it may come from a stranger's link or a student's phone. Numbers stay numbers, even negative ones.
+//! it may come from a stranger's link or a student's phone. Numbers stay numbers, even negative
+//! ones.
 //!
 //! The `csv` crate can neither quote one chosen cell nor say where a cell was in its file, so this
 //! uses only its parser, `csv-core`.

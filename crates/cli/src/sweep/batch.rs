@@ -48,7 +48,8 @@ pub enum BatchFailure {
 /// The part of a run's results that the sweep needs.
 #[derive(Deserialize, Serialize)]
 pub struct PointResult {
-    /// The metric's name and its value's bits, because parsing JSON may change a float's last digit.
+    /// The metric's name and its value's bits, because parsing JSON may change a float's last
+    /// digit.
     metric: Option<(String, u64)>,
     early_end: Option<EarlyEnd>,
 }

@@ -1,6 +1,7 @@
 //! A run's results beside those of an earlier run.
 //!
-//! The earlier run is drawn in grey on any chart with the same axes, so a system needs no code for it.
+//! The earlier run is drawn in grey on any chart with the same axes, so a system needs no code for
+//! it.
 
 use crate::panel::{Tone, View};
 use crate::picture::{Block, Content, Run, Text, either};

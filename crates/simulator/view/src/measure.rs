@@ -39,7 +39,8 @@ pub fn fit(text: &str, limit: f32, size: f32, weight: Weight, family: Family) ->
 }
 
 /// Breaks a text into lines: at `separator` if possible, else at a space, else within a word. The
-/// separator at a break is dropped. `fitting` returns the longest prefix of a text that fits a line.
+/// separator at a break is dropped. `fitting` returns the longest prefix of a text that fits a
+/// line.
 pub fn wrap<'a>(
     text: &'a str,
     separator: &str,

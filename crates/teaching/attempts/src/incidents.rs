@@ -1,10 +1,10 @@
 //! Incidents: lessons in which the learner is on call; see `docs/goals.md`.
 //!
 //! An incident has three parts, in which the learner diagnoses the cause, responds, and then tunes
-//! the system. Each is an ordinary [goal](faultline_lesson::goals). An [`Incident`] adds the monitoring: it
-//! [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts, the timeline,
-//! the logs and the score for any moment. Since it only observes, nothing in `incident.toml` can
-//! script an outcome.
+//! the system. Each is an ordinary [goal](faultline_lesson::goals). An [`Incident`] adds the
+//! monitoring: it [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts,
+//! the timeline, the logs and the score for any moment. Since it only observes, nothing in
+//! `incident.toml` can script an outcome.
 
 mod clock;
 pub mod dashboard;

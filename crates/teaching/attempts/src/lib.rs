@@ -3,8 +3,8 @@
 //! [`Play`] is the one state machine that the page, lint and `grade` all drive, and [`Headless`]
 //! drives it without a page.
 //!
-//! Design [`briefs`], [`incidents`] and [`practice`] problems are goals too, and each has a module for
-//! what is particular to it.
+//! Design [`briefs`], [`incidents`] and [`practice`] problems are goals too, and each has a module
+//! for what is particular to it.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", test)))]

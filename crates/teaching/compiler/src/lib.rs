@@ -3,8 +3,8 @@
 //! A lesson is a folder `NN-slug` with `lesson.toml` (everything a machine acts on) and
 //! `lesson.md` (everything a person reads); `course.toml` beside the folders names the tracks,
 //! and `glossary.toml` defines the terms.
-//! [`course_files`] reads the files into a map from path to text, so that nothing else here needs a file
-//! system.
+//! [`course_files`] reads the files into a map from path to text, so that nothing else here needs a
+//! file system.
 //!
 //! Because lint plays every lesson, a change to a system cannot silently falsify the numbers in its
 //! prose. From format 5, lint also paints each step, and checks that the picture shows what the
@@ -130,7 +130,8 @@ impl Selection {
         self.lint_watching(is_wanted, engine, &mut |_| {})
     }
 
-    /// As [`Self::lint`], but calls `watch` with the session at the start of each step that it plays.
+    /// As [`Self::lint`], but calls `watch` with the session at the start of each step that it
+    /// plays.
     pub fn lint_watching(
         &self,
         is_wanted: &dyn Fn(&str) -> bool,

@@ -123,8 +123,8 @@ impl Measured<'_> {
         };
         clauses.sort_by_key(|clause| clause.rank);
         if self.is_idle() || panes.len() == 1 && clauses.iter().all(Clause::is_as_before) {
-            // Only the bad news bears repeating. It would seem to be the change's result if it stood
-            // alone, so either "no difference" or the main figure follows it.
+            // Only the bad news bears repeating. It would seem to be the change's result if it
+            // stood alone, so either "no difference" or the main figure follows it.
             let harms = clauses.iter().filter(|clause| clause.rank == Rank::Harm);
             clauses.truncate((harms.count() + usize::from(!self.is_idle())).max(1));
         }

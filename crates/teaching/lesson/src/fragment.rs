@@ -1,4 +1,5 @@
-//! Writing the fragments of the page's addresses. `Address`, in `faultline_session::sharing`, reads them.
+//! Writing the fragments of the page's addresses. `Address`, in `faultline_session::sharing`, reads
+//! them.
 
 use faultline_run::{LinkError, Run, SavedRun};
 

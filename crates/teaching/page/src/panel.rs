@@ -4,8 +4,8 @@
 //! automatically. A new [`Panel`] needs a button added in `src/lesson_page/column.rs`. Hot-keys are
 //! in [`crate::keys`].
 //!
-//! A new panel needs a `Tab` and an entry in the two lists beside it. Its markup reads a pane's `Lab`
-//! through `workspace.player.read`, acts by sending an `Intent`, and is styled in
+//! A new panel needs a `Tab` and an entry in the two lists beside it. Its markup reads a pane's
+//! `Lab` through `workspace.player.read`, acts by sending an `Intent`, and is styled in
 //! `static/page/panels.css`.
 
 use faultline_view::arrangement::has_room_for_both;

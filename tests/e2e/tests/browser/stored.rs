@@ -1,7 +1,8 @@
 //! Data stored by earlier releases reaches the page through `localStorage`, files and addresses.
 //!
 //! The data is in `tests/compat`. The modules called `released` in the tests of `faultline-integration`
-//! and `faultline-saved-work` check what becomes of it, so each journey here loads the page only once.
+//! and `faultline-saved-work` check what becomes of it, so each journey here loads the page only
+//! once.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,6 +1,7 @@
 //! Checks a history as it grows, with work in proportion to the new events.
 //!
-//! The search of a key ([`frontier`]) goes from event to event, like that of [`check`](crate::linearizability::check).
+//! The search of a key ([`frontier`]) goes from event to event, like that of
+//! [`check`](crate::linearizability::check).
 //! It needs an operation's response from the moment that the operation starts, so each pending
 //! operation saves the state of the search at its start. When the response arrives, only the events
 //! since that start are searched again. Events before the oldest pending operation are discarded.
@@ -164,7 +165,8 @@ impl Incremental {
     ///
     /// The work per event is limited, so with very many concurrent operations on one key, the
     /// search drops some candidate orders. If all the remaining ones fail, the verdict is
-    /// undecided, and [`check`](crate::linearizability::check) may still settle it from the whole history.
+    /// undecided, and [`check`](crate::linearizability::check) may still settle it from the whole
+    /// history.
     pub fn verdict(&self) -> Verdict {
         match self.first_violation {
             Some(operation) => Verdict::NotLinearizable {

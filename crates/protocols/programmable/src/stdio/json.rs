@@ -1,7 +1,7 @@
 //! Message bodies as JSON.
 //!
-//! An integer beyond 64 bits keeps its digits, as an [`Opaque::Numeral`]. Rounding it to a float would
-//! make distinct 128-bit IDs look like duplicates.
+//! An integer beyond 64 bits keeps its digits, as an [`Opaque::Numeral`]. Rounding it to a float
+//! would make distinct 128-bit IDs look like duplicates.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Display, Formatter};

@@ -75,8 +75,8 @@ fn keyspace(lab: &Lab) -> Result<&Keyspace, Violation> {
     }
 }
 
-/// A violation that opens the results view, since a hash is judged by where the keys end up and not by
-/// the messages of a lookup.
+/// A violation that opens the results view, since a hash is judged by where the keys end up and not
+/// by the messages of a lookup.
 fn violation_in_results_view(found: String) -> Violation {
     Violation::new(found).in_view(StageView::Results)
 }

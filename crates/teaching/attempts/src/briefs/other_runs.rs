@@ -11,7 +11,8 @@ use crate::briefs::Brief;
 type Params = Vec<(String, String)>;
 
 impl Brief {
-    /// The design of each pane in the free studio, [read](crate::briefs::Rules::read) as a file would be.
+    /// The design of each pane in the free studio, [read](crate::briefs::Rules::read) as a file
+    /// would be.
     pub fn designs_in(&self, run: &Run) -> Result<Vec<Design>, String> {
         let design = |params: Params| {
             let values = INFO.values(&params).map_err(|why| why.to_string())?;

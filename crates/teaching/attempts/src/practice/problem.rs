@@ -136,7 +136,8 @@ impl Problem {
     /// Plays the run, and returns whether it confirms `value` as the answer.
     ///
     /// # Errors
-    /// The goal cannot be played, which [drawing](crate::practice::Topic::draw) it would have shown.
+    /// The goal cannot be played, which [drawing](crate::practice::Topic::draw) it would have
+    /// shown.
     pub fn is_right(&self, value: &str) -> Result<bool, ProblemError> {
         let feedback = self.play(value)?.feedback;
         Ok(feedback.is_some_and(|feedback| feedback.is_won))

@@ -93,7 +93,8 @@ impl Checked {
         figures.get(name).unwrap().number().unwrap()
     }
 
-    /// Fails unless the checker reports this fault once the sentence claims a value, in these words.
+    /// Fails unless the checker reports this fault once the sentence claims a value, in these
+    /// words.
     #[track_caller]
     pub fn assert_rejects(
         &mut self,

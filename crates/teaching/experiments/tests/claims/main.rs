@@ -1,6 +1,7 @@
 //! Every claim of a sentence, the headline and the chart agree with the run's trace, for random
 //! settings and faults in each playground. The oracles read only the trace and the settings, and
-//! share no code with the systems' metrics or the topics. `oracles/replayed.rs` lists the exceptions.
+//! share no code with the systems' metrics or the topics. `oracles/replayed.rs` lists the
+//! exceptions.
 //!
 //! That finds false claims, but not clumsy ones. To read a sample with its settings:
 //!

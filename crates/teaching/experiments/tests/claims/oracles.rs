@@ -1,4 +1,5 @@
-//! Works out a run's figures again from its trace. A figure that is one count of entries is a row of
+//! Works out a run's figures again from its trace. A figure that is one count of entries is a row
+//! of
 //! `counts`, and the others have a module for each system. `replayed` lists those that no trace
 //! shows. The test fails if a sentence quotes any other figure.
 

@@ -22,7 +22,8 @@ pub(crate) fn of(violation: &Violation, names: Names, until: u64) -> Evidence {
     }
 }
 
-/// Adds the message that a violation's node was handling, if the node made only one call at that time.
+/// Adds the message that a violation's node was handling, if the node made only one call at that
+/// time.
 pub(crate) fn with_message(violation: Violation, lab: &Lab) -> Violation {
     let (Some(at), Some(node), None) = (violation.at, violation.clue.node, violation.clue.at)
     else {

@@ -204,7 +204,8 @@ impl Explored {
     }
 }
 
-/// A sentence that names the `lines` that no test ran, which must be sorted; empty if there are none.
+/// A sentence that names the `lines` that no test ran, which must be sorted; empty if there are
+/// none.
 pub fn untested_note(lines: &[u32]) -> Vec<Phrase> {
     let (noun, pronoun) = match lines {
         [] => return Vec::new(),

@@ -80,7 +80,8 @@ impl LessonState {
     }
 
     /// Whether a lesson's earlier run has a program of the author's that the reader has replaced.
-    /// Any other replaced program may be an exercise's answer, which a link must not pass on unseen.
+    /// Any other replaced program may be an exercise's answer, which a link must not pass on
+    /// unseen.
     fn is_replaced_example(&self, earlier: &Run) -> bool {
         let (lesson, session) = (self.lesson(), self.session());
         let is_solution = |step| lesson.solution(Some(step)) == earlier.code;
@@ -178,8 +179,8 @@ impl LessonState {
     }
 
     /// Shows a pane beside its earlier run, or else beside a copy of itself. If that pane has not
-    /// changed, one of `others` that has is shown instead. An earlier run with another seed or program
-    /// stays in grey, and only a second press makes the copy.
+    /// changed, one of `others` that has is shown instead. An earlier run with another seed or
+    /// program stays in grey, and only a second press makes the copy.
     pub(crate) fn compare_pane(&mut self, pane: usize, others: Panes) -> Compared {
         let current = self.session().edits();
         let mut earlier = self.earlier_run().filter(|_| !self.session().is_compared());

@@ -40,8 +40,8 @@ pub struct Data {
     pub left_out: usize,
 }
 
-/// The time up to which the charts are sampled: the end of the result's `period`, so that they agree
-/// with the stage, or else as far as all panes have been computed.
+/// The time up to which the charts are sampled: the end of the result's `period`, so that they
+/// agree with the stage, or else as far as all panes have been computed.
 pub fn sampled_until(session: &Session, period: Option<Time>) -> Time {
     period.unwrap_or_else(|| {
         let panes = 0..session.pane_count();

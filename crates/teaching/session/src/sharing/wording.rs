@@ -1,5 +1,5 @@
-//! The Markdown with which a story is written as a lesson folder. A [`Story`](crate::sharing::Story) itself
-//! has only the plain texts that its links hold.
+//! The Markdown with which a story is written as a lesson folder. A
+//! [`Story`](crate::sharing::Story) itself has only the plain texts that its links hold.
 
 use faultline_lesson::staging::Staging;
 

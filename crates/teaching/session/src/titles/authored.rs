@@ -1,8 +1,8 @@
 //! Decides whether an author's title is still true after a change of settings.
 //!
-//! A title names the settings that tell its pane from the others, so it holds while those do. But it
-//! may also quote one that the panes share, as "of three" and "no slow server" do, so it gives way
-//! if it has a word of a changed setting, or a number that its own settings do not explain.
+//! A title names the settings that tell its pane from the others, so it holds while those do. But
+//! it may also quote one that the panes share, as "of three" and "no slow server" do, so it gives
+//! way if it has a word of a changed setting, or a number that its own settings do not explain.
 
 use faultline_run::Pane;
 use faultline_studio::design::value::value_text;

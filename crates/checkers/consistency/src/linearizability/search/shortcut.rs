@@ -178,8 +178,8 @@ impl Key<'_> {
         }
     }
 
-    /// Finds one order, and returns the state that [`crate::linearizability::key::Effect::ReadAny`] saw in it. The
-    /// error is the index of the first response that the search could not get past.
+    /// Finds one order, and returns the state that [`crate::linearizability::key::Effect::ReadAny`]
+    /// saw in it. The error is the index of the first response that the search could not get past.
     fn find_one_order(
         &self,
         until: usize,

@@ -62,9 +62,9 @@ fn find_count_variable(lab: &Lab, trace: &Trace, node: NodeId, until: Time) -> O
     candidates.filter(|_| has_counted)?.into_iter().next()
 }
 
-/// For a read that is too low, points the violation at the first call that lowered its node's count. A
-/// node may forget others' additions in a crash, so a restart is blamed only if the count falls
-/// below `own_total`, the node's own additions.
+/// For a read that is too low, points the violation at the first call that lowered its node's
+/// count. A node may forget others' additions in a crash, so a restart is blamed only if the count
+/// falls below `own_total`, the node's own additions.
 fn at_decrease(
     violation: Violation,
     lab: &Lab,

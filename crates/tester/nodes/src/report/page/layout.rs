@@ -1,8 +1,8 @@
 //! The layout of the space-time diagram, in rows and steps, which script/layout.js scales to the
 //! window.
 //!
-//! A run mixes microseconds with seconds. So, unlike the lessons' diagram, this one spaces events by
-//! their order, and marks long idle stretches as folds.
+//! A run mixes microseconds with seconds. So, unlike the lessons' diagram, this one spaces events
+//! by their order, and marks long idle stretches as folds.
 
 use serde::Serialize;
 

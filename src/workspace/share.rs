@@ -464,8 +464,9 @@ impl Share {
             .text("Copy link");
         let about = el("p").text(
             "This link contains the whole run: the lesson or design, parameters, seed, your \
-             changes, the current time, and any run that it is compared with. Anyone who opens it \
-             sees what you see, or is warned if an update has changed the run.",
+             changes, the current time, and any run that it is compared with. In a playground it has \
+             both runs' programs. Anyone who opens it sees what you see, or is warned if an update \
+             has changed the run.",
         );
         let row = el("p").class("row link-row").child(field).child(button);
         let status = el("p").set("role", "status").id("copied").text(status);

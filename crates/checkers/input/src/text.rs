@@ -21,6 +21,8 @@ pub struct TextError {
 /// The file is binary, or uses an encoding that could only be guessed, such as Windows-1252.
 pub fn decode(bytes: &[u8]) -> Result<String, TextError> {
     let (valid, is_whole) = match bytes {
+        // A zero this early means a binary file, or UTF-16 without its mark.
+        [0, ..] | [_, 0, ..] => ("".into(), false),
         [0xff, 0xfe, ..] => utf16_prefix(bytes, u16::from_le_bytes),
         [0xfe, 0xff, ..] => utf16_prefix(bytes, u16::from_be_bytes),
         _ => {
@@ -29,18 +31,19 @@ pub fn decode(bytes: &[u8]) -> Result<String, TextError> {
         }
     };
     let text = normalize(&valid);
-    // A zero means a binary file, UTF-32, or UTF-16 without its mark.
-    match text.find('\0').or((!is_whole).then_some(text.len())) {
-        None => Ok(text),
-        Some(error_at) => Err(TextError {
-            line: text[..error_at].split('\n').count(),
-        }),
+    if is_whole {
+        Ok(text)
+    } else {
+        let line = text.split('\n').count();
+        Err(TextError { line })
     }
 }
 
 /// The text up to the first error, and whether there was none.
 fn utf16_prefix(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> (Cow<'static, str>, bool) {
     let units = bytes.as_chunks().0.iter().copied().map(unit);
+    // Zeros mean UTF-32, whose mark begins in the same way.
+    let units = units.take_while(|unit| *unit != 0);
     let valid: String = char::decode_utf16(units).map_while(Result::ok).collect();
     let is_whole = 2 * valid.encode_utf16().count() == bytes.len();
     (valid.into(), is_whole)

@@ -19,7 +19,11 @@ pub static INFO: SystemInfo = SystemInfo {
     params: &[params::SPEC],
     commands: crate::disruption::COMMANDS,
     charts: CHARTS,
-    zero_times: &["part.<name>.wait_ms_mean", "part.<name>.lag_ms"],
+    zero_times: &[
+        "stale_age_ms_max",
+        "part.<name>.wait_ms_mean",
+        "part.<name>.lag_ms",
+    ],
     duration: Span::from_secs(60),
     playground: Playground {
         scenarios: SCENARIOS,

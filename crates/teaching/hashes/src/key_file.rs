@@ -115,13 +115,10 @@ pub fn text_of(bytes: &[u8]) -> Result<String, KeyFileError> {
         return Err(KeyFileError::TooLarge);
     }
     let has_utf16_bom = matches!(bytes, [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]);
-    decode(bytes).map_err(|error| {
-        if has_utf16_bom || !bytes.contains(&0) {
-            error.into()
-        } else {
-            KeyFileError::Binary
-        }
-    })
+    if !has_utf16_bom && bytes.contains(&0) {
+        return Err(KeyFileError::Binary);
+    }
+    Ok(decode(bytes)?)
 }
 
 /// Reads each line as one key.

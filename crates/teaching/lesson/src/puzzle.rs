@@ -1,7 +1,5 @@
 //! Puzzles: violate an invariant with as few faults as possible.
 
-use std::ops::Deref;
-
 use faultline_run::Run;
 use faultline_sim::{FaultKind, Time};
 use serde::{Deserialize, Serialize};
@@ -50,15 +48,9 @@ impl Puzzle {
     }
 }
 
-/// A `Session`, or any pointer to one. This is a trait because this crate cannot name that type: a
-/// session holds a lesson, so its crate depends on this one.
+/// A `Session`. This is a trait because this crate cannot name that type: a session
+/// holds a lesson, so its crate depends on this one.
 pub trait PuzzleSession {
     /// Evaluates the run as an attempt at a puzzle, using the goal checker.
     fn attempt_at(&self, puzzle: &Puzzle) -> Option<Attempt>;
-}
-
-impl<Pointer: Deref<Target: PuzzleSession>> PuzzleSession for Pointer {
-    fn attempt_at(&self, puzzle: &Puzzle) -> Option<Attempt> {
-        (**self).attempt_at(puzzle)
-    }
 }

@@ -39,6 +39,7 @@ fn before_anything_has_happened_only_totals_and_lags_are_measured() {
             "blocked_ms",
             "failed_after_recovery_ms",
             "leaderless_ms",
+            "stale_age_ms_max",
             "two_leaders_ms",
             "waited_ms"
         ]

@@ -8,7 +8,7 @@
 //! | `SLUG.bin` | a lesson, with its options in the order shown and the sliders that are offered |
 //! | `SLUG.goals.bin` | its goals |
 //! | `SLUG.incident.bin` | its monitoring and post-mortem, if it is an incident |
-//! | `SLUG.questions.bin` | its closing questions alone, for a review of several lessons |
+//! | `SLUG.questions.bin` | its closing questions alone, for its end page and the review |
 //! | `SLUG.sweeps.bin` | the sweeps that its steps show |
 //! | `SLUG.tests.json` | the test suites of its exercises, each in its [`Specification`] |
 //! | `SLUG.thumbnail.svg` | its picture in the gallery of articles |

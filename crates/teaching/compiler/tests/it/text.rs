@@ -66,6 +66,11 @@ fn other_encodings_are_refused_with_the_line() {
 }
 
 #[test]
+fn a_stray_zero_does_not_spoil_a_log_in_utf_8() {
+    assert_eq!(decode(b"ok\nread \0\n").unwrap(), "ok\nread \0\n");
+}
+
+#[test]
 fn the_course_compiles_the_same_with_crlf() {
     let mut files = lessons();
     files

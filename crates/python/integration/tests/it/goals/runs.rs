@@ -111,8 +111,7 @@ fn a_puzzle_and_its_goal_agree_on_every_attempt() {
         (Run { seed: 9, ..solved }, None),
     ] {
         let by_goal = fixture.grade(id, &run).ok().map(|board| board.is_won());
-        // The session is boxed to check that the released API still accepts any pointer to one.
-        let mut session = Box::new(Session::open(&fixture.course, run).unwrap());
+        let mut session = Session::open(&fixture.course, run).unwrap();
         session.seek(fixture.goal(id).until, u64::MAX);
         let attempt = puzzle
             .attempt(&session)

@@ -4,7 +4,7 @@
 //! `/cs425/faultline.progress`. Releases up to 0.7.0 stored keys without a path, and every site on
 //! the host adopts what they left.
 
-use std::collections::HashSet;
+use std::collections::BTreeSet;
 
 use crate::history::is_version;
 use crate::{Full, Store};
@@ -92,9 +92,9 @@ impl Store for SiteStore<'_> {
     fn keys(&self) -> Vec<String> {
         let mut keys = Vec::new();
         let inherited = self.inherited();
-        let inherited: HashSet<_> = inherited.iter().collect();
+        let inherited: BTreeSet<_> = inherited.iter().collect();
         let all = self.host.keys();
-        let stored: HashSet<_> = all.iter().collect();
+        let stored: BTreeSet<_> = all.iter().collect();
         for key in &all {
             // The keys of a site in a subfolder begin with this site's path too.
             let name = key

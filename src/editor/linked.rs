@@ -67,7 +67,7 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> LessonRef {
     }
     let specifications: Vec<_> = copy.lesson.suites.iter().map(Specification::new).collect();
     let mut files = vec![
-        ("goals.bin", postcard::to_vec(&copy.goals).ok()),
+        ("goals.bin", postcard::to_vec(&*copy.lesson.goals).ok()),
         (
             "questions.bin",
             postcard::to_vec(&copy.lesson.questions).ok(),

@@ -73,16 +73,7 @@ impl Preview {
     /// Chooses what the preview shows for the open form and the field that has the focus, if any.
     pub fn show(&mut self, editor: &Editor, field: Option<Field>) {
         let step = match editor.selected() {
-            Place::Challenge(id)
-                if editor
-                    .edited()
-                    .material
-                    .goals
-                    .iter()
-                    .any(|goal| goal.id == *id) =>
-            {
-                id
-            }
+            Place::Challenge(id) if editor.edited().material.lesson.goal(id).is_some() => id,
             _ => &editor.previewed_step().id,
         };
         if self

@@ -64,9 +64,8 @@ impl Source {
         } else {
             Lesson::clone(&lesson)
         };
-        let mut goals = Vec::new();
         if !lesson.goal_ids.is_empty() {
-            goals = fetch_published(&format!("{stem}.goals.bin")).await?;
+            lesson.set_goals(fetch_published(&format!("{stem}.goals.bin")).await?);
         }
         let mut incident = None;
         if lesson.diagnosis.is_some() {
@@ -81,11 +80,7 @@ impl Source {
                 .map(|entry| entry.suite)
                 .collect();
         }
-        let material = Material {
-            lesson,
-            goals,
-            incident,
-        };
+        let material = Material { lesson, incident };
         Ok(Self {
             original: Original::new(material, system, slugs()),
             system,

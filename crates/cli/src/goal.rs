@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_attempts::Headless;
-use faultline_compiler::{goals_of, incident_of};
+use faultline_compiler::incident_of;
 use faultline_lesson::goals::{Board, Goal, Kind, Line, Subject};
 use faultline_session::sharing::Address;
 use faultline_systems::Lab;
@@ -83,9 +83,9 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         .course_with_lesson(&args.lesson)
         .map_err(Failure::refused)?;
     let lesson = lesson_named(&course, &args.lesson)?;
-    let goals = goals_of(sources.files(), lesson);
+    let goals = &*lesson.goals;
     let Some(id) = &args.goal else {
-        for goal in &goals {
+        for goal in goals {
             writeln!(out, "{} ({}): {}", goal.id, goal.kind().label(), goal.title)?;
             writeln!(out, "  {}", Address::of_step(&goal.start.lesson, &goal.id))?;
         }
@@ -94,7 +94,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         }
         return Ok(ExitCode::SUCCESS);
     };
-    let goal = goal_named(&goals, id)?;
+    let goal = goal_named(goals, id)?;
     if args.variant.is_some() && !goal.has_variants() {
         return Err(Failure::Refused(format!("goal {id} has no variants")));
     } else if goal.kind() == Kind::Design {

@@ -24,7 +24,7 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_compiler::{goals_of, incident_of};
+use faultline_compiler::incident_of;
 use faultline_lesson::suite::Verdict;
 
 use self::class::{Input, Per, Submission};
@@ -142,8 +142,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     // Exit code 1 reports on the hand-ins, so a broken course is a refusal (exit code 2) instead.
     let (course, sources) = task.course().map_err(Failure::refused)?;
     let lesson = lesson_named(&course, &task.lesson)?;
-    let all_goals = goals_of(sources.files(), lesson);
-    let required_goals = task.required_goals(lesson, &all_goals)?;
+    let required_goals = task.required_goals(lesson, &lesson.goals)?;
     let gradebook = args.book.open()?;
     let reader = Reader {
         course: &course,
@@ -160,7 +159,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (step, mut hand_ins) = if required_goals.is_empty() {
         let suite = suite_of(lesson, task.step.as_deref())?;
         crate::evidence::note_if_missing(&suite);
-        let grades = exercise::grade(args, lesson, &suite, &all_goals, &class)?;
+        let grades = exercise::grade(args, lesson, &suite, &lesson.goals, &class)?;
         (suite.step, grades)
     } else {
         let incident = incident_of(sources.files(), lesson);
@@ -168,7 +167,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             args,
             lesson,
             incident.as_ref(),
-            &all_goals,
+            &lesson.goals,
             &required_goals,
             &class,
         )?;

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_compiler::{edits_of, goals_of, solution_in_words, sweeps_of};
+use faultline_compiler::{edits_of, solution_in_words, sweeps_of};
 use faultline_experiments::sweeps::Curves;
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::Files;
@@ -56,11 +56,11 @@ Examples:
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (course, sources) = args.lessons.single_lesson_course(&args.lesson)?;
     let lesson = &course.lessons[0];
-    let mut goals = goals_of(sources.files(), lesson);
+    let mut goals = lesson.goals.to_vec();
     for goal in &mut goals {
         goal.solution = solution_in_words(goal);
     }
-    let ids: Vec<_> = goals.iter().map(|goal| goal.id.clone()).collect();
+    let ids = &lesson.goal_ids;
     let mut body = if args.key {
         handout::key_with_goals(lesson, &goals)
     } else {
@@ -72,9 +72,9 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             let address = edits.to_address().ok();
             let address = address.filter(|_| published.as_ref() != Some(&edits));
             let link = address.map(|address| address.on(&args.site));
-            handout::edited_worksheet(lesson, &session, &args.site, &ids, link.as_deref())
+            handout::edited_worksheet(lesson, &session, &args.site, ids, link.as_deref())
         } else {
-            handout::worksheet_with_goals(lesson, &session, &args.site, &ids)
+            handout::worksheet_with_goals(lesson, &session, &args.site, ids)
         }
     };
     // On the worksheet, a chart would give the predictions away.

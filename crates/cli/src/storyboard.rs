@@ -4,7 +4,7 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use faultline_attempts::Headless;
-use faultline_compiler::{goals_of, offered_slider, sentences_at_stops, solution_in_words};
+use faultline_compiler::{offered_slider, sentences_at_stops, solution_in_words};
 use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Course, Step};
@@ -55,7 +55,6 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         return print_sliders(&course, sources.files(), out);
     }
     let lesson = &course.lessons[0];
-    let goals = goals_of(sources.files(), lesson);
     let size = Size::new(args.width.into(), args.height.into());
     let mut body = format!("<h1>{}</h1>\n", escaped(&lesson.title));
     let mut session = execute(&course, lesson.opening.clone(), program::UNNAMED)?;
@@ -69,12 +68,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             }
         };
         body += &step_html(step, &stage);
-        if let Some(goal) = goals.iter().find(|goal| goal.id == step.id) {
+        if let Some(goal) = lesson.goal(&step.id) {
             body += &solved_goal_html(&course, goal, size)?;
         }
         play_step(&mut session, step, lesson.solution(Some(step)))?;
     }
-    for challenge in goals.iter().filter(|goal| goal.is_challenge()) {
+    for challenge in lesson.goals.iter().filter(|goal| goal.is_challenge()) {
         body += &solved_goal_html(&course, challenge, size)?;
     }
     body += &closing_questions(&lesson.questions, true);

@@ -4,7 +4,6 @@ use std::io::{Cursor, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use faultline_compiler::goals_of;
 use faultline_lesson::parser::Files;
 use faultline_release::executable::check_glibc;
 use zip::result::ZipResult;
@@ -44,12 +43,9 @@ Examples:
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let task = &args.task;
-    let (course, sources) = task.course()?;
+    let (course, _) = task.course()?;
     let lesson = lesson_named(&course, &task.lesson)?;
-    if task
-        .required_goals(lesson, &goals_of(sources.files(), lesson))?
-        .is_empty()
-    {
+    if task.required_goals(lesson, &lesson.goals)?.is_empty() {
         crate::evidence::note_if_missing(&suite_of(lesson, task.step.as_deref())?);
     }
     let folder = task.lessons.folder();

@@ -13,7 +13,7 @@ use std::{env, fs};
 use faultline_assembler::{Cache, Maker};
 use faultline_compiler::course_files::disk::FileSystem;
 use faultline_compiler::screens::{self, Canvas, SCREENS};
-use faultline_compiler::{StepPicture, goals_of, lint_pictures};
+use faultline_compiler::{StepPicture, lint_pictures};
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Course, plain};
 use faultline_session::Session;
@@ -49,9 +49,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         let session = picture.session;
         steps.push(step_tiles(picture, theme));
         if let Some(lesson) = session.lesson().filter(|_| session.step_index() == 0) {
-            for goal in goals_of(&files, lesson) {
+            for goal in lesson.goals.iter() {
                 for problem in
-                    screens::goal_faults(&Course::of(lesson.clone()), &goal, Some(&engine))
+                    screens::goal_faults(&Course::of(lesson.clone()), goal, Some(&engine))
                 {
                     println!("{slug}, goal {}: {problem}", goal.id);
                 }

@@ -10,10 +10,7 @@ pub(crate) fn check(draft: &Draft, diagnostics: &mut Diagnostics) {
     let steps = draft.manifest.steps.get_ref();
     if let Some(first) = steps.iter().position(|step| step.deeper) {
         if let Some(closing) = steps[..first].last()
-            && draft
-                .goals
-                .iter()
-                .any(|goal| goal.id == *closing.id.get_ref())
+            && draft.lesson.goal(closing.id.get_ref()).is_some()
         {
             let message = "the step before deeper leads to the recap, so it cannot be a goal";
             diagnostics.add(&draft.toml, closing.id.span(), message);

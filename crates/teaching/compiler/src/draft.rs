@@ -1,7 +1,6 @@
 //! A parsed lesson that has not been linted yet.
 
 use faultline_lesson::Lesson;
-use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::manifest::Manifest;
 use faultline_lesson::parser::{Diagnostics, Source};
 
@@ -13,7 +12,6 @@ pub(crate) struct Draft<'a> {
     pub md: Source<'a>,
     /// Programs that must not do what a step asks for.
     pub wrong_programs: Vec<Source<'a>>,
-    pub goals: Vec<Goal>,
     /// Whether any closing question is marked as part of "Go deeper".
     pub has_deeper_questions: bool,
     /// Whether the lesson is an incident, whose goals show dashboards in place of the stage.

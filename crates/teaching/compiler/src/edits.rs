@@ -1,8 +1,7 @@
 //! The folder `edits`: an instructor's changes to the course's lessons.
 //!
-//! Lint plays the lessons as they were written, and the edits are applied afterwards. Goals and
-//! incidents are read from a lesson's files on demand, so the functions that read them apply the
-//! edits too.
+//! Lint plays the lessons as they were written, and the edits are applied afterwards. Incidents
+//! are read from a lesson's files on demand, so the function that reads them applies the edits too.
 
 use faultline_input::nearest::did_you_mean;
 use faultline_lesson::parser::{Diagnostic, Files};
@@ -83,11 +82,9 @@ impl Selection {
     /// A lesson of the course [without edits](Self::without_edits), with everything needed to apply
     /// edits to it.
     pub fn original(&self, lesson: &Lesson) -> Option<Original> {
-        let goals = crate::goals_of(&self.files, lesson);
         let incident = crate::incident_of(&self.files, lesson);
         let material = Material {
             lesson: lesson.clone(),
-            goals,
             incident,
         };
         let slugs = self.known().into_iter().map(str::to_owned).collect();

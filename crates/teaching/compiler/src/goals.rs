@@ -20,7 +20,6 @@ use faultline_sim::Time;
 use faultline_systems::Values;
 
 use crate::designs::{Designs, settings_of};
-use crate::is_withheld;
 use reader::Reader;
 
 /// The most goals of a lesson.
@@ -33,32 +32,15 @@ pub(crate) type Problem = (Range<usize>, String);
 /// mention.
 type Located = (Goal, Option<Range<usize>>);
 
-/// The goals of a lesson that was compiled from these files: those of its steps in order, and then
-/// its challenges, which are the goals that belong to no step.
-pub fn goals_of(files: &Files, lesson: &Lesson) -> Vec<Goal> {
-    let mut goals = read(files, lesson, &mut Diagnostics::default());
-    goals.retain(|(goal, _)| !is_withheld(files, &lesson.slug, &goal.id));
-    let mut goals = goals.into_iter().map(|(goal, _)| goal).collect();
-    if let Some(edits) = crate::edits_of(files, lesson) {
-        edits.reword_goals(lesson, &mut goals);
-    }
-    goals
-}
-
-/// Reads a lesson's goals, and records in it which they are.
-pub(crate) fn add_to(
-    files: &Files,
-    lesson: &mut Lesson,
-    diagnostics: &mut Diagnostics,
-) -> Vec<Goal> {
+/// Reads a lesson's goals into it.
+pub(crate) fn add_to(files: &Files, lesson: &mut Lesson, diagnostics: &mut Diagnostics) {
     let goals = read(files, lesson, diagnostics).into_iter();
     let goals: Vec<_> = goals.map(|(goal, _)| goal).collect();
-    lesson.goal_ids = goals.iter().map(|goal| goal.id.clone()).collect();
     for step in &mut lesson.steps {
         step.is_brief =
             (goals.iter()).any(|goal| goal.id == step.id && goal.kind() == Kind::Design);
     }
-    goals
+    lesson.set_goals(goals);
 }
 
 fn source<'a>(files: &'a Files, slug: &str) -> Option<Source<'a>> {
@@ -66,11 +48,8 @@ fn source<'a>(files: &'a Files, slug: &str) -> Option<Source<'a>> {
     Some(Source { path, text })
 }
 
-pub(crate) fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<Located> {
-    let system = faultline_systems::find(&lesson.opening.system);
-    // A story shares the slug of its base lesson but has its own steps, so the lesson's goals do
-    // not apply.
-    let Some(system) = system.filter(|_| lesson.story.is_none()) else {
+fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<Located> {
+    let Some(system) = faultline_systems::find(&lesson.opening.system) else {
         return Vec::new();
     };
     let end = lesson.duration.parse().unwrap_or(Time::ZERO);

@@ -59,7 +59,6 @@ pub use course_file::{broker_of, title_problem, wants_no_solutions};
 pub use edits::{Applied, edits_of};
 pub use goals::{
     brief::{AnswerKey, Trick, answer_keys_of, briefs_about, solution_in_words},
-    goals_of,
     incident::{incident_of, incidents_about},
 };
 pub use practice::practice_of;
@@ -264,11 +263,8 @@ fn read<'a>(
             lesson.code.get_or_insert_default();
         }
         lesson.suites = suites::read(folder, &lesson, diagnostics).into();
-        let goals = goals::add_to(files, &mut lesson, diagnostics);
-        {
-            lesson.diagnosis =
-                goals::incident::diagnosis_step(selection, &lesson, &goals, diagnostics);
-        }
+        goals::add_to(files, &mut lesson, diagnostics);
+        lesson.diagnosis = goals::incident::diagnosis_step(selection, &lesson, diagnostics);
         goals::brief::check(selection, &lesson, diagnostics);
         practice::check(files, &lesson, diagnostics);
         let (questions, main_questions) = questions::read(files, folder.slug, diagnostics);
@@ -278,7 +274,7 @@ fn read<'a>(
             part.questions = main_questions;
         }
         sweeps::mark_steps(files, &mut lesson, diagnostics);
-        sliders::assign(files, &manifest, &goals, &mut lesson);
+        sliders::assign(files, &manifest, &mut lesson);
         glossary.link(&mut lesson);
         selection.unlink_omitted(&mut lesson);
         syllabus::assign_track(&mut lesson, &own_tracks, &former_tracks, selection);
@@ -288,7 +284,6 @@ fn read<'a>(
             toml: folder.toml,
             md: folder.md,
             wrong_programs: folder.wrong_programs(),
-            goals,
             has_deeper_questions,
             is_incident: files.contains_key(&format!("{}/{}", folder.slug, folder::INCIDENT)),
         });

@@ -5,7 +5,7 @@ use faultline_lesson::{Course, Lesson};
 use faultline_saved_work::edits::outline_of;
 
 use crate::goals::brief::Debriefs;
-use crate::{Selection, goals_of, incidents_about, practice_of};
+use crate::{Selection, incidents_about, practice_of};
 
 impl Selection {
     /// The outline of the course that was compiled from this selection.
@@ -13,14 +13,13 @@ impl Selection {
         let file = self.effective_course_file();
         let debriefs = Debriefs::of(&self.files);
         let lesson = |lesson: &Lesson| {
-            let goals = goals_of(&self.files, lesson).into_iter();
             let questions = lesson.questions.iter();
             let is_optional = (file.optional.iter()).any(|slug| *slug.get_ref() == lesson.slug);
             LessonOutline {
                 slug: lesson.slug.clone(),
                 subtitle: lesson.subtitle.clone(),
                 is_optional,
-                goals: goals.map(|goal| outline_of(&goal)).collect(),
+                goals: lesson.goals.iter().map(outline_of).collect(),
                 questions: questions.map(|question| question.id.clone()).collect(),
                 incidents: incidents_about(&self.files, &lesson.slug),
                 briefs: debriefs.about(&lesson.slug),

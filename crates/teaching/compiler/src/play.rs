@@ -68,10 +68,7 @@ pub(crate) fn play(
     for (index, step) in draft.manifest.steps.get_ref().iter().enumerate() {
         let chart = charts.iter().find(|chart| chart.step == index);
         playthrough.check_staging(&session, step);
-        let goal = draft
-            .goals
-            .iter()
-            .find(|goal| goal.id == *step.id.get_ref());
+        let goal = draft.lesson.goal(step.id.get_ref());
         // An incident's goal shows dashboards and a design brief shows the studio, so neither has
         // the usual picture to check the text against.
         let has_own_stage =

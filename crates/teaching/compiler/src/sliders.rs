@@ -6,7 +6,7 @@ mod sentences;
 use std::ops::Range;
 
 use faultline_experiments::check_says;
-use faultline_lesson::goals::{Goal, Terms};
+use faultline_lesson::goals::Terms;
 use faultline_lesson::parser::article_file::{self, Plan};
 use faultline_lesson::parser::manifest::{Manifest, SliderChoice, SliderEntry};
 use faultline_lesson::parser::{Diagnostics, Files, Source, folder};
@@ -29,7 +29,7 @@ const MAX_LABEL: usize = 30;
 
 /// Lends the article's sliders to the steps that say nothing of one, and drops any that would spoil
 /// a task.
-pub(crate) fn assign(files: &Files, manifest: &Manifest, goals: &[Goal], lesson: &mut Lesson) {
+pub(crate) fn assign(files: &Files, manifest: &Manifest, lesson: &mut Lesson) {
     let article = files.get(&article_file::path(&lesson.slug));
     let article: Option<Plan> = article.and_then(|text| toml::from_str(text).ok());
     let article = article.unwrap_or_default();
@@ -47,8 +47,7 @@ pub(crate) fn assign(files: &Files, manifest: &Manifest, goals: &[Goal], lesson:
                 ..Slider::default()
             })
         };
-        let is_allowed =
-            |slider: &Slider| reason_against(lesson, goals, index, &slider.param).is_none();
+        let is_allowed = |slider: &Slider| reason_against(lesson, index, &slider.param).is_none();
         lesson.steps[index].slider = slider.filter(is_allowed);
     }
 }
@@ -141,16 +140,8 @@ fn completed(slider: &Slider, stops: &Stops) -> Slider {
 }
 
 /// Why a step cannot have a slider for a parameter, whatever its values.
-fn reason_against(
-    lesson: &Lesson,
-    goals: &[Goal],
-    index: usize,
-    param: &str,
-) -> Option<&'static str> {
-    let goal_at = |index: usize| {
-        let id = &lesson.steps.get(index)?.id;
-        goals.iter().find(|goal| goal.id == *id)
-    };
+fn reason_against(lesson: &Lesson, index: usize, param: &str) -> Option<&'static str> {
+    let goal_at = |index: usize| lesson.goal(&lesson.steps.get(index)?.id);
     let is_tuned_by_next_goal = goal_at(index + 1).is_some_and(|goal| {
         matches!(&goal.terms, Terms::Tune(terms)
             if terms.settings.iter().any(|setting| setting.param == param))
@@ -175,7 +166,7 @@ fn declared_slider(
     entry: &SliderEntry,
 ) -> Result<Slider, (Range<usize>, String)> {
     let param = &entry.param;
-    if let Some(why) = reason_against(&draft.lesson, &draft.goals, index, param.get_ref()) {
+    if let Some(why) = reason_against(&draft.lesson, index, param.get_ref()) {
         return Err((param.span(), why.to_owned()));
     }
     if let Some(label) = &entry.label

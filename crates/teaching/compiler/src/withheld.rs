@@ -1,6 +1,6 @@
 //! The steps and challenges that a site does not publish.
 //!
-//! Goals, sweeps and articles are all read from a lesson's files, so the list of withheld ids is
+//! Sweeps and articles are read from a lesson's files, so the list of withheld ids is
 //! stored as one more file.
 
 use faultline_lesson::Lesson;
@@ -16,7 +16,9 @@ fn path(slug: &str) -> String {
 /// each of a lesson's ids.
 pub fn withhold(selection: &mut Selection, lesson: &mut Lesson, ids: &[String]) {
     selection.files.insert(path(&lesson.slug), ids.join("\n"));
-    lesson.goal_ids.retain(|id| !ids.contains(id));
+    let mut goals = lesson.goals.to_vec();
+    goals.retain(|goal| !ids.contains(&goal.id));
+    lesson.set_goals(goals);
     let mut leads_to_withheld = false;
     for step in lesson.steps.iter_mut().rev() {
         let is_withheld = ids.contains(&step.id);

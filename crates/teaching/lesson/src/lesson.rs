@@ -13,6 +13,7 @@ use crate::annotations::Annotations;
 use crate::caption::Caption;
 use crate::check::Check;
 use crate::glossary::Term;
+use crate::goals::Goal;
 use crate::path::Path;
 use crate::prose::{Block, Inline};
 use crate::puzzle::Puzzle;
@@ -142,7 +143,7 @@ pub struct Lesson {
     pub questions: Vec<Question>,
     /// The part before "Go deeper", if the lesson is divided.
     pub main_part: Option<MainPart>,
-    /// The ids of its steps' goals, then of its challenges. The page fetches the goals separately.
+    /// The ids of its [`goals`](Self::goals), which the page needs before it has fetched them.
     pub goal_ids: Vec<String>,
     /// If it is an incident, the id of the step in which the cause is named.
     pub diagnosis: Option<String>,
@@ -154,6 +155,10 @@ pub struct Lesson {
     /// The suites in `tests.toml`; see [`Lesson::suite`]. The page fetches them separately.
     #[serde(skip)]
     pub suites: Arc<[Suite]>,
+    /// The goals of its steps in order, and then its challenges, which are the goals that belong to
+    /// no step. The page fetches them separately.
+    #[serde(skip)]
+    pub goals: Arc<[Goal]>,
 }
 
 /// How much of a lesson comes before its "Go deeper" part.
@@ -372,11 +377,23 @@ impl Lesson {
             lead_in_sentences: 0,
             questions: Vec::new(),
             goal_ids: Vec::new(),
+            goals: Arc::default(),
             diagnosis: None,
             annotations: None,
             code: None,
             ..self.clone()
         }
+    }
+
+    /// The goal of the step with this id, or the challenge.
+    pub fn goal(&self, id: &str) -> Option<&Goal> {
+        self.goals.iter().find(|goal| goal.id == id)
+    }
+
+    /// Replaces the goals, and their ids with them.
+    pub fn set_goals(&mut self, goals: Vec<Goal>) {
+        self.goal_ids = goals.iter().map(|goal| goal.id.clone()).collect();
+        self.goals = goals.into();
     }
 
     /// How many steps it takes to finish the lesson.

@@ -2,17 +2,14 @@
 
 use faultline_attempts::incidents::Incident;
 use faultline_lesson::Lesson;
-use faultline_lesson::goals::Goal;
 use faultline_lesson::outline::LessonOutline;
 use faultline_saved_work::edits::{Edits, Original, outline_of};
 
 /// An edited copy, in the same form as any other lesson that the page opens.
 #[derive(Clone)]
 pub struct LessonCopy {
-    /// Its steps, prose and closing questions.
+    /// Its steps, goals, prose and closing questions.
     pub lesson: Lesson,
-    /// Its goals, in place of the original's.
-    pub goals: Vec<Goal>,
     /// Its incident, in place of the original's.
     pub incident: Option<Incident>,
 }
@@ -46,7 +43,6 @@ impl LessonCopy {
         annotations.skipped = skipped(&original.material().lesson, &edited.material.lesson);
         Self {
             lesson,
-            goals: edited.material.goals,
             incident: edited.material.incident,
         }
     }
@@ -54,7 +50,7 @@ impl LessonCopy {
     /// The original's outline, with this copy's goals and questions.
     pub fn outline(&self, original: &LessonOutline) -> LessonOutline {
         let mut outline = original.clone();
-        outline.goals = self.goals.iter().map(outline_of).collect();
+        outline.goals = self.lesson.goals.iter().map(outline_of).collect();
         outline.questions = self
             .lesson
             .questions
@@ -74,7 +70,7 @@ impl LessonCopy {
             });
             (steps.collect::<Vec<_>>(), copy.lesson.opening.clone())
         };
-        self.goals == other.goals
+        self.lesson.goals == other.lesson.goals
             && self.incident == other.incident
             && self.lesson.suites == other.lesson.suites
             && skeleton(self) == skeleton(other)

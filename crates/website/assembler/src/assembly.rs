@@ -121,7 +121,7 @@ impl Assembly {
         withheld.has_edited_notes = has_edited_notes;
         solutions::withhold_debriefs(&mut selection, &mut course, &private, &mut withheld);
         withheld.leak = solutions::answer_elsewhere(&selection, &course, &private, &secret);
-        let goals = solutions::goal_files(&selection, &course, &mut withheld);
+        let goals = solutions::goal_files(&course, &mut withheld);
         let mut assembly = Self::with(&selection, course, title, &playgrounds);
         assembly.files.extend(goals.into_iter().map(in_course));
         // The warnings name lines of the author's own files.

@@ -85,6 +85,19 @@ pub fn withhold(
     filter.withheld
 }
 
+/// Gives each goal the program that its step now has, and each challenge the opening's, since the
+/// goals hold copies of the programs that stand-ins have replaced. A puzzle's run has its own.
+fn update_goal_programs(lesson: &mut Lesson) {
+    let mut goals = lesson.goals.to_vec();
+    for goal in &mut goals {
+        if goal.puzzle.is_none() && !goal.start.code.is_empty() {
+            let step = lesson.steps.iter().position(|step| step.id == goal.id);
+            goal.start.code = lesson.moment(step.unwrap_or(0)).code;
+        }
+    }
+    lesson.set_goals(goals);
+}
+
 struct Filter<'a> {
     exercises: &'a [Exercise],
     secret: &'a BTreeSet<String>,
@@ -195,6 +208,7 @@ impl<'a> Filter<'a> {
         if let Some(reference) = &mut lesson.reference {
             reference.code.clone_from(&lesson.opening.code);
         }
+        update_goal_programs(lesson);
     }
 
     /// Drops the scenarios of a playground that solve any exercise.

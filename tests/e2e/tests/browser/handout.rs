@@ -4,12 +4,9 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_compiler::course_files::read_folder;
-use faultline_compiler::goals_of;
 use faultline_e2e::fantoccini::wd::{PrintConfiguration, PrintSize};
 use faultline_e2e::{Page, Visit, visit};
 use faultline_lesson::Lesson;
-use faultline_lesson::parser::Files;
 use faultline_session::Session;
 use faultline_session::reader::handout::{closing_questions, worksheet_with_goals};
 
@@ -58,7 +55,7 @@ const TEXTS: &str = r"
 /// A lesson's worksheet as it is made outside a browser. The command line compiles the whole course
 /// each time, so it is started only for a program, which needs its engine, and for a design brief,
 /// whose closing questions it withholds.
-fn native_worksheet(files: &Files, lesson: &Lesson) -> Result<String> {
+fn native_worksheet(lesson: &Lesson) -> Result<String> {
     let mut session = Session::open(&course::COURSE, lesson.opening.clone())?;
     if session.needs_recording() || session.system().takes_design() {
         let html = faultline(&["handout", &lesson.slug, "--format", "html"])?;
@@ -66,19 +63,17 @@ fn native_worksheet(files: &Files, lesson: &Lesson) -> Result<String> {
         return Ok(body.to_owned());
     }
     while !session.settle(u64::MAX).reached {}
-    let goals = goals_of(files, lesson).into_iter().map(|goal| goal.id);
-    let sheet = worksheet_with_goals(lesson, &session, "", &goals.collect::<Vec<_>>());
+    let sheet = worksheet_with_goals(lesson, &session, "", &lesson.goal_ids);
     Ok(sheet + &closing_questions(&lesson.questions, false))
 }
 
 #[tokio::test]
 async fn every_lesson_prints_with_all_its_questions_and_its_whole_picture() -> Result<()> {
-    let files = read_folder(&course::checkout().join("lessons")).map_err(anyhow::Error::msg)?;
     visit("handouts", Visit::default(), async |page| {
         for address in course::sample() {
             lesson::follow(page, &address).await?;
             let lesson = course::COURSE.lesson(&address[2..]).context("a lesson")?;
-            let body = native_worksheet(&files, lesson)?;
+            let body = native_worksheet(lesson)?;
             let texts = page.client.execute(TEXTS, vec![body.into()]).await?;
             let [picture, steps]: [Vec<String>; 2] = serde_json::from_value(texts)?;
             let questions = lesson

@@ -7,7 +7,7 @@ mod runs;
 mod streaming;
 
 use faultline_attempts::{Headless, PlayError};
-use faultline_compiler::{compile, goals_of};
+use faultline_compiler::compile;
 use faultline_lesson::Course;
 use faultline_lesson::goals::{Board, Goal};
 use faultline_lesson::parser::Files;
@@ -72,7 +72,7 @@ impl Fixture {
     fn of(files: &Files) -> Self {
         let course = compile(files).unwrap();
         let lessons = course.lessons.iter();
-        let goals = lessons.flat_map(|lesson| goals_of(files, lesson)).collect();
+        let goals = lessons.flat_map(|lesson| lesson.goals.to_vec()).collect();
         Self {
             course,
             goals,

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_attempts::incidents::{EntryKind, Health, Incident, Level, benchmarks};
 use faultline_attempts::{Headless, Input, Play};
-use faultline_compiler::{compile, goals_of, incident_of, incidents_about, lint};
+use faultline_compiler::{compile, incident_of, incidents_about, lint};
 use faultline_lesson::Course;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::Files;
@@ -68,7 +68,7 @@ impl Shop {
         let files = files(old, new);
         let course = compile(&files).unwrap();
         Self {
-            goals: goals_of(&files, &course.lessons[0]),
+            goals: course.lessons[0].goals.to_vec(),
             incident: incident_of(&files, &course.lessons[0]).unwrap(),
             engine: engine(),
             course,

@@ -2,7 +2,7 @@
 
 use faultline_attempts::Headless;
 use faultline_attempts::incidents::{Incident, Shift};
-use faultline_compiler::{goals_of, incident_of};
+use faultline_compiler::incident_of;
 use faultline_lesson::goals::Mark;
 use faultline_sim::Time;
 use faultline_view::chart::number;
@@ -73,8 +73,7 @@ fn the_banner_checklist_charts_nodes_logs_and_timeline_agree() {
             .find(|lesson| lesson.slug == slug)
             .unwrap();
         let incident = incident_of(&files, lesson).unwrap();
-        let goals = goals_of(&files, lesson);
-        let goal = goals.iter().find(|goal| goal.id == "respond").unwrap();
+        let goal = lesson.goal("respond").unwrap();
         let script = match script {
             [] => goal.solution.clone(),
             moves => moves.iter().map(ToString::to_string).collect(),

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use faultline_assembler::{Cache, Maker};
 use faultline_compiler::course_files::disk::FileSystem;
-use faultline_compiler::{Selection, goals_of, lint, screens};
+use faultline_compiler::{Selection, lint, screens};
 use faultline_lesson::Course;
 use faultline_lesson::parser::Files;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest, Runner};
@@ -85,7 +85,6 @@ fn the_lessons_have_no_fault() {
 /// The text that is illegible on some screen while the solutions to these lessons' goals are
 /// played.
 fn illegible_goals(is_selected: impl Fn(&str) -> bool) -> Vec<String> {
-    let files = lessons();
     let course = course();
     let engine = cached_engine();
     let mut problems = Vec::new();
@@ -94,8 +93,8 @@ fn illegible_goals(is_selected: impl Fn(&str) -> bool) -> Vec<String> {
         .iter()
         .filter(|lesson| is_selected(&lesson.slug))
     {
-        for goal in goals_of(&files, lesson) {
-            for problem in screens::goal_faults(&course, &goal, Some(&engine)) {
+        for goal in lesson.goals.iter() {
+            for problem in screens::goal_faults(&course, goal, Some(&engine)) {
                 problems.push(format!("{}, {}: {problem}", lesson.slug, goal.id));
             }
         }

@@ -1,13 +1,12 @@
 //! A helper that plays an incident's `respond` goal with any seed.
 
 use faultline_attempts::Headless;
-use faultline_compiler::goals_of;
 use faultline_lesson::Course;
 use faultline_lesson::goals::{Board, Goal};
 use faultline_run::{Panes, TimedCommand};
 use faultline_testing::seeds;
 
-use crate::lessons::{course, engine, lessons};
+use crate::lessons::{course, engine};
 
 /// An incident's second goal, in which the learner acts to end the outage.
 pub struct Response {
@@ -23,8 +22,7 @@ impl Response {
             .iter()
             .find(|lesson| lesson.slug == slug)
             .unwrap();
-        let goals = goals_of(&lessons(), lesson);
-        let goal = goals.into_iter().find(|goal| goal.id == "respond").unwrap();
+        let goal = lesson.goal("respond").unwrap().clone();
         Self { course, goal }
     }
 

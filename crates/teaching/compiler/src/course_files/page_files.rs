@@ -30,7 +30,7 @@ use faultline_lesson::{Course, Lesson, plain};
 use faultline_session::reader::search::Corpus;
 
 use crate::course_files::{Playgrounds, thumbnail};
-use crate::{Selection, as_shown, goals_of, incident_of, practice_of, sweeps_of};
+use crate::{Selection, as_shown, incident_of, practice_of, sweeps_of};
 
 /// The contents of a site's `course` folder by name, for a course and the selection that it was
 /// compiled from.
@@ -101,10 +101,12 @@ pub fn page_files(
             annotations.notes.clear();
         }
         files.push((format!("{}.bin", lesson.slug), encoded(&shown)));
-        let goals = goals_of(sources, lesson);
         let sweeps = sweeps_of(sources, lesson);
-        if !goals.is_empty() {
-            files.push((format!("{}.goals.bin", lesson.slug), encoded(&goals)));
+        if !lesson.goals.is_empty() {
+            files.push((
+                format!("{}.goals.bin", lesson.slug),
+                encoded(&*lesson.goals),
+            ));
         }
         if let Some(incident) = &incident_of(sources, lesson) {
             files.push((format!("{}.incident.bin", lesson.slug), encoded(incident)));
@@ -215,6 +217,6 @@ fn entry(lesson: &Lesson) -> Lesson {
     }
 }
 
-fn encoded(value: &impl serde::Serialize) -> Vec<u8> {
+fn encoded(value: &(impl serde::Serialize + ?Sized)) -> Vec<u8> {
     postcard::to_vec(value).expect("lessons and pictures are plain data")
 }

@@ -21,7 +21,7 @@ use faultline_lesson::{Lesson, Link};
 use super::file::{Entry, TermsEntry};
 use super::links::{check_lessons, link_to};
 use super::reader::Reader;
-use super::{Problem, goals_of, source};
+use super::{Problem, source};
 use crate::Selection;
 
 /// The answer keys of the briefs of a lesson that was compiled from these files.
@@ -95,8 +95,7 @@ fn entries(files: &Files, slug: &str) -> Vec<(Entry, file::Brief)> {
 fn read_keys(files: &Files, lesson: &Lesson) -> Vec<Result<AnswerKey, Problem>> {
     let key = |(entry, brief_entry): &(Entry, file::Brief)| {
         let system = faultline_systems::find(&lesson.opening.system)?;
-        let mut goals = goals_of(files, lesson).into_iter();
-        let goal = goals.find(|goal| goal.id == *entry.id.get_ref())?;
+        let goal = lesson.goal(entry.id.get_ref())?.clone();
         Some(Reader::new(files, lesson, system, entry).answer_key(brief_entry, goal))
     };
     entries(files, &lesson.slug)

@@ -10,12 +10,10 @@ pub(super) use proof::prove;
 pub(super) use response::adapt;
 
 use faultline_attempts::incidents::Incident;
-use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::folder::INCIDENT;
 use faultline_lesson::parser::{Diagnostics, Files, Source};
 use faultline_lesson::{Lesson, Link};
 
-use super::goals_of;
 use super::links::{check_lessons, link_to};
 use crate::Selection;
 use file::File;
@@ -23,17 +21,14 @@ use file::File;
 /// The incident of a lesson that was compiled from these files, if it is one.
 pub fn incident_of(files: &Files, lesson: &Lesson) -> Option<Incident> {
     let (_, file) = parse(files, &lesson.slug, &mut Diagnostics::default())?;
-    let goals = goals_of(files, lesson);
     let Some(edits) = crate::edits_of(files, lesson) else {
-        return reader::read(files, &file, lesson, &goals).ok();
+        return reader::read(files, &file, lesson).ok();
     };
     // The file describes all three of the incident's goals, but the edits may have skipped some.
     // Read it against the lesson's original steps, and apply the edits afterwards.
     let unedited = lesson.annotations.as_ref()?.original.as_deref()?;
-    let acts = super::read(files, unedited, &mut Diagnostics::default());
-    let acts: Vec<_> = acts.into_iter().map(|(goal, _)| goal).collect();
-    let mut incident = reader::read(files, &file, unedited, &acts).ok()?;
-    edits.reword_incident(unedited, &goals, &mut incident);
+    let mut incident = reader::read(files, &file, unedited).ok()?;
+    edits.reword_incident(unedited, &lesson.goals, &mut incident);
     Some(incident)
 }
 
@@ -71,16 +66,15 @@ fn parse<'a>(
 pub(crate) fn diagnosis_step(
     selection: &Selection,
     lesson: &Lesson,
-    goals: &[Goal],
     diagnostics: &mut Diagnostics,
 ) -> Option<String> {
     let files = selection.files();
     let (source, file) = parse(files, &lesson.slug, diagnostics)?;
     let mut diagnosis = None;
-    // Skip this if the lesson already has errors. An invalid goal is left out of `goals`, so it
+    // Skip this if the lesson already has errors. An invalid goal is left out of it, so it
     // would be reported a second time as missing.
     if !diagnostics.any_in(&lesson.slug) {
-        match reader::read(files, &file, lesson, goals) {
+        match reader::read(files, &file, lesson) {
             Ok(incident) => diagnosis = Some(incident.diagnosis),
             Err((span, message)) => diagnostics.add(&source, span, message),
         }

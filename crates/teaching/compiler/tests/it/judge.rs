@@ -9,7 +9,7 @@ mod search;
 
 use faultline_attempts::briefs::{Brief, Outcome, Terms, design_in, script_of};
 use faultline_attempts::{Headless, Input, PlayError};
-use faultline_compiler::{compile, goals_of};
+use faultline_compiler::compile;
 use faultline_lesson::Course;
 use faultline_lesson::goals::Board;
 use faultline_lesson::parser::Files;
@@ -37,8 +37,8 @@ fn files() -> Files {
 }
 
 fn brief(id: &str) -> Brief {
-    let goals = goals_of(&files(), &compile(&files()).unwrap().lessons[0]);
-    Brief::of(goals.iter().find(|goal| goal.id == id).unwrap()).unwrap()
+    let lesson = compile(&files()).unwrap().lessons.remove(0);
+    Brief::of(lesson.goal(id).unwrap()).unwrap()
 }
 
 fn amended(brief: &Brief, change: fn(&mut Terms)) -> Brief {
@@ -284,8 +284,8 @@ change.database = { replica_reads = "any","#;
     *goals = goals
         .replacen("lost_writes", "read_your_writes_violations", 1)
         .replacen("change.database = {", rules, 1);
-    let goals = goals_of(&files, &compile(&files).unwrap().lessons[0]);
-    let brief = Brief::of(goals.iter().find(|goal| goal.id == "data").unwrap()).unwrap();
+    let lesson = compile(&files).unwrap().lessons.remove(0);
+    let brief = Brief::of(lesson.goal("data").unwrap()).unwrap();
     let report = brief.judge(&design(
         "starter",
         "A.replica_reads=true A.replicate_every=200ms",

@@ -2,7 +2,7 @@
 
 mod shipped;
 
-use faultline_compiler::{Selection, goals_of};
+use faultline_compiler::Selection;
 use faultline_lesson::parser::Files;
 use faultline_session::Session;
 pub use shipped::{course, lessons};
@@ -150,11 +150,10 @@ fn the_learners_raft_carries_over_and_no_solution_is_shown_early() {
 #[test]
 fn every_lesson_that_is_not_an_exercise_has_a_goal() {
     const FIRST_TOPICS: [u32; 7] = [3, 4, 5, 6, 8, 9, 10];
-    let files = lessons();
     let course = course();
     let mut problems = Vec::new();
     for lesson in &course.lessons {
-        let goals = goals_of(&files, lesson);
+        let goals = &lesson.goals;
         let first = lesson
             .steps
             .iter()

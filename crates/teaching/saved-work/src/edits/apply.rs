@@ -91,16 +91,17 @@ impl Original {
         });
         let lesson = &material.lesson;
         let is_kept = |id: &str| lesson.steps.iter().any(|step| step.id == id);
-        (material.goals).retain(|goal| goal.is_challenge() || is_kept(&goal.id));
-        labels::reword_goals(edits, lesson, &mut material.goals, &mut problems);
-        material.lesson.goal_ids = material.goals.iter().map(|goal| goal.id.clone()).collect();
+        let mut goals = lesson.goals.to_vec();
+        goals.retain(|goal| goal.is_challenge() || is_kept(&goal.id));
+        labels::reword_goals(edits, lesson, &mut goals, &mut problems);
+        material.lesson.set_goals(goals);
         labels::reword_suites(edits, &mut material.lesson, &mut problems);
         let original_lesson = &self.material.lesson;
         if let Some(incident) = &mut material.incident {
             labels::reword_incident(
                 edits,
                 original_lesson,
-                &material.goals,
+                &material.lesson.goals,
                 incident,
                 &mut problems,
             );
@@ -171,7 +172,7 @@ impl Original {
                 // Only the editor writes a fingerprint, so an entry without one is probably a
                 // mistake in a hand-written file.
                 (false, false) => {
-                    let Material { lesson, goals, .. } = &self.material;
+                    let lesson = &self.material.lesson;
                     let ids: Vec<&str> = match place {
                         Place::Step(_) => lesson.steps.iter().map(|step| &*step.id).collect(),
                         Place::Question(_) => lesson
@@ -179,7 +180,7 @@ impl Original {
                             .iter()
                             .map(|question| &*question.id)
                             .collect(),
-                        _ => goals.iter().map(|goal| &*goal.id).collect(),
+                        _ => lesson.goals.iter().map(|goal| &*goal.id).collect(),
                     };
                     let hint = did_you_mean(&entry.id, ids);
                     (

@@ -82,7 +82,7 @@ impl Editor {
     pub fn fields(&self) -> Vec<Field> {
         let id = self.selected.id().unwrap_or_default();
         let is_step = matches!(self.selected, Place::Step(_));
-        let is_goal = self.original.material.goal(id).is_some();
+        let is_goal = self.original.material.lesson.goal(id).is_some();
         let is_exercise = self
             .original
             .material

@@ -19,10 +19,8 @@ use crate::edits::markdown;
 /// A lesson with all that belongs to it and can be changed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Material {
-    /// Its steps, prose and closing questions.
+    /// Its steps, goals, prose and closing questions.
     pub lesson: Lesson,
-    /// The goals of its steps, then its challenges.
-    pub goals: Vec<Goal>,
     /// Its monitoring and post-mortem, if it is an incident.
     pub incident: Option<Incident>,
 }
@@ -85,7 +83,7 @@ impl Original {
         match place {
             Place::About | Place::Recap => true,
             Place::Step(id) => material.step(id).is_some(),
-            Place::Challenge(id) => material.goal(id).is_some_and(Goal::is_challenge),
+            Place::Challenge(id) => material.lesson.goal(id).is_some_and(Goal::is_challenge),
             Place::Question(id) => material.question(id).is_some(),
         }
     }
@@ -108,7 +106,7 @@ impl Original {
             None
         };
         let mut visitor = Rewording::with(&mut collect_label);
-        if let Some(goal) = material.goal(id) {
+        if let Some(goal) = material.lesson.goal(id) {
             visitor.goal(&mut goal.clone());
         }
         if let Some(mut suite) = material.lesson.suite(id) {
@@ -166,10 +164,6 @@ impl Material {
         self.lesson.steps.iter().find(|step| step.id == id)
     }
 
-    pub(crate) fn goal(&self, id: &str) -> Option<&Goal> {
-        self.goals.iter().find(|goal| goal.id == id)
-    }
-
     fn question(&self, id: &str) -> Option<&Question> {
         self.lesson
             .questions
@@ -187,7 +181,7 @@ impl Material {
         let lesson = &self.lesson;
         let id = place.id().unwrap_or_default();
         let step = self.step(id);
-        let goal = self.goal(id);
+        let goal = lesson.goal(id);
         let question = self.question(id);
         let text = match (place, field) {
             (Place::About, Field::Title) => Some(lesson.title.clone()),

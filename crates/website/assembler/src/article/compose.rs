@@ -1,9 +1,7 @@
 //! Composes an article's parts (sections, paragraphs, figures and tasks) from a lesson's steps.
 //! Nothing is simulated here.
 
-use faultline_compiler::{
-    briefs_about, goals_of, incident_of, incidents_about, is_withheld, sweeps_of,
-};
+use faultline_compiler::{briefs_about, incident_of, incidents_about, is_withheld, sweeps_of};
 use faultline_experiments::sweeps::StepSweep;
 use faultline_lesson::goals::{Goal, Kind};
 use faultline_lesson::parser::Files;
@@ -37,7 +35,7 @@ impl Article {
         lesson.arrange_options();
         let mut source = Source::new(files, &lesson);
         let plan = source.read(&lesson);
-        let goals = goals_of(files, &lesson).into_iter();
+        let goals = lesson.goals.iter().cloned();
         let (challenges, goals) = goals.partition(Goal::is_challenge);
         let mut composer = Composer {
             files,

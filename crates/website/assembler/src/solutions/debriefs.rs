@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use faultline_attempts::briefs::Brief;
-use faultline_compiler::{Selection, goals_of, sweeps_of, withhold};
+use faultline_compiler::{Selection, is_withheld, sweeps_of, withhold};
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Block, Course, Inline, Lesson, Step};
 use faultline_run::{Action, Run};
@@ -22,12 +22,11 @@ pub fn withhold_debriefs(
     original: &Course,
     withheld: &mut Withheld,
 ) {
-    let unedited = selection.without_edits();
     for lesson in &mut course.lessons {
         let Some(original) = original.lesson(&lesson.slug) else {
             continue;
         };
-        let goals = goals_of(unedited.files(), original);
+        let goals = &original.goals;
         let briefs = Briefs(goals.iter().flat_map(Brief::of).collect());
         if briefs.0.is_empty() {
             continue;
@@ -38,7 +37,7 @@ pub fn withhold_debriefs(
             lesson.remember = vec![Block::Paragraph(notice())];
             withheld.notes.push(format!("{}: the debrief", lesson.slug));
         }
-        for goal in &goals {
+        for goal in goals.iter() {
             if goal.is_challenge() && briefs.are_answered_in(&goal.start) {
                 ids.push(goal.id.clone());
             }
@@ -66,17 +65,17 @@ pub fn answer_elsewhere(
     original: &Course,
     secret: &BTreeSet<String>,
 ) -> Option<String> {
-    let unedited = selection.without_edits();
     let mut lessons = original.lessons.iter();
     lessons.find_map(|lesson| {
         let slug = secret.get(&lesson.slug)?;
-        let goals = goals_of(unedited.files(), lesson);
-        let briefs: Vec<_> = goals.iter().flat_map(Brief::of).collect();
+        let goals = lesson.goals.iter();
+        let published = goals.filter(|goal| !is_withheld(selection.files(), slug, &goal.id));
+        let briefs: Vec<_> = published.flat_map(Brief::of).collect();
         let briefs = (!briefs.is_empty()).then_some(Briefs(briefs))?;
         let shows_answer = |other: &&Lesson| {
             let moments = (0..other.steps.len()).map(|step| other.moment(step));
-            let goals = goals_of(selection.files(), other).into_iter();
-            let mut runs = moments.chain(goals.map(|goal| goal.start));
+            let goals = other.goals.iter();
+            let mut runs = moments.chain(goals.map(|goal| goal.start.clone()));
             runs.any(|run| run.system == lesson.opening.system && briefs.are_answered_in(&run))
         };
         let mut others = course.lessons.iter().filter(|other| other.slug != *slug);

@@ -1,22 +1,17 @@
 //! Removes the solutions from a course's goals. The page then offers no *Show me* button for them.
 
-use faultline_compiler::{Selection, goals_of};
 use faultline_lesson::Course;
 
 use super::Withheld;
 
 /// The files that replace those with the course's goals, by name.
-pub fn goal_files(
-    selection: &Selection,
-    course: &Course,
-    withheld: &mut Withheld,
-) -> Vec<(String, Vec<u8>)> {
+pub fn goal_files(course: &Course, withheld: &mut Withheld) -> Vec<(String, Vec<u8>)> {
     let mut files = Vec::new();
     for lesson in &course.lessons {
         if !withheld.slugs.contains(&lesson.slug) {
             continue;
         }
-        let mut goals = goals_of(selection.files(), lesson);
+        let mut goals = lesson.goals.to_vec();
         for goal in &mut goals {
             // The hints that are made for a puzzle quote its solution's commands.
             for command in std::mem::take(&mut goal.solution) {

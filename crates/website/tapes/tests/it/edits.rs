@@ -7,6 +7,7 @@ use faultline_assembler::{Assembly, Cache};
 use faultline_compiler::Selection;
 use faultline_compiler::course_files::disk::FileSystem;
 use faultline_compiler::course_files::read_folder;
+use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::Files;
 use faultline_lesson::{Lesson, plain};
 use faultline_tapes::engine;
@@ -85,6 +86,30 @@ fn skipping_an_exercise_does_not_publish_its_solution() {
         &Assembly::without_solutions(&selection, course, None, &engine(), &cache),
         solution
     ));
+}
+
+#[test]
+fn a_goal_that_starts_from_a_solution_gets_its_stand_in() {
+    let mut base = built_in();
+    let solution = base["20-one-server/solution.py"].clone();
+    base.insert("20-one-server/forty.py".to_owned(), solution);
+    let course_file = (
+        "course.toml".to_owned(),
+        "include = ['20-one-server']".to_owned(),
+    );
+    let selection = Selection::new([course_file].into(), base);
+    let course = selection.compile().unwrap();
+    let lesson = &course.lessons[0];
+    assert_eq!(lesson.goals[0].start.code, lesson.solution(None));
+    let cache = Cache::new(&FileSystem, None);
+    let assembly = Assembly::without_solutions(&selection, course, None, &engine(), &cache);
+    let goals: Vec<Goal> =
+        postcard::from_bytes(&assembly.files()["course/20-one-server.goals.bin"]).unwrap();
+    let program = &goals[0].start.code;
+    assert!(
+        program.starts_with("# The stage plays recording") && !program.contains("run(22)"),
+        "{program}"
+    );
 }
 
 #[test]

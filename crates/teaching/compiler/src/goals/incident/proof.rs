@@ -13,8 +13,8 @@ use faultline_session::Session;
 use super::file::File;
 use super::reader::{self, general_problem};
 use super::values::Audit;
+use crate::goals::Problem;
 use crate::goals::reader::problem;
-use crate::goals::{Problem, goals_of};
 
 /// The most action cards on offer at once. More would leave no room for the charts.
 const MAX_CARDS: usize = 8;
@@ -29,10 +29,9 @@ pub fn prove(
     let Some((source, file)) = super::parse(files, &lesson.slug, diagnostics) else {
         return;
     };
-    let goals = goals_of(files, lesson);
     let (Ok(incident), Ok([diagnosis, response, redesign])) = (
-        reader::read(files, &file, lesson, &goals),
-        reader::acts(&goals),
+        reader::read(files, &file, lesson),
+        reader::acts(&lesson.goals),
     ) else {
         return;
     };

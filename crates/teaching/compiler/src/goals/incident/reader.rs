@@ -45,13 +45,8 @@ pub fn acts(goals: &[Goal]) -> Result<[&Goal; 3], Problem> {
         })
 }
 
-pub fn read(
-    files: &Files,
-    file: &File,
-    lesson: &Lesson,
-    goals: &[Goal],
-) -> Result<Incident, Problem> {
-    let [diagnosis, response, _] = acts(goals)?;
+pub fn read(files: &Files, file: &File, lesson: &Lesson) -> Result<Incident, Problem> {
+    let [diagnosis, response, _] = acts(&lesson.goals)?;
     if lesson.steps.iter().any(|step| step.by_code) {
         return Err(general_problem(
             "an incident cannot have a programming step",

@@ -1,7 +1,7 @@
 //! Briefs with dependencies, a provider, zones and autoscaling.
 
 use faultline_attempts::briefs::{Brief, Outcome, Report, least_cost};
-use faultline_compiler::{answer_keys_of, compile, goals_of, lint};
+use faultline_compiler::{answer_keys_of, compile, lint};
 use faultline_lesson::parser::Files;
 use faultline_studio::design::{Design, Item, Kind};
 
@@ -29,7 +29,7 @@ fn files(fields: &str) -> Files {
 
 fn brief(fields: &str) -> Brief {
     let files = files(fields);
-    Brief::of(&goals_of(&files, &compile(&files).unwrap().lessons[0])[0]).unwrap()
+    Brief::of(&compile(&files).unwrap().lessons[0].goals[0]).unwrap()
 }
 
 fn with_fault(fault: &str) -> Brief {

@@ -1,7 +1,7 @@
 //! Designs that only just meet or miss a promise (a requirement of a brief).
 
 use faultline_attempts::briefs::{Brief, Report};
-use faultline_compiler::{compile, goals_of};
+use faultline_compiler::compile;
 
 use super::{SAFE, design, files};
 
@@ -16,8 +16,8 @@ fn judged(shows: &str, end: &str) -> Report {
             &format!("succeeded > 0 and {end}"),
             1,
         );
-    let goals = goals_of(&files, &compile(&files).unwrap().lessons[0]);
-    let brief = Brief::of(goals.iter().find(|goal| goal.id == "data").unwrap()).unwrap();
+    let lesson = compile(&files).unwrap().lessons.remove(0);
+    let brief = Brief::of(lesson.goal("data").unwrap()).unwrap();
     brief.judge(&design("starter", SAFE))
 }
 

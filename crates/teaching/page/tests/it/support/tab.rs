@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_compiler::{as_shown, goals_of, incident_of};
+use faultline_compiler::{as_shown, incident_of};
 use faultline_lesson::suite::Feedback;
 use faultline_lesson::{Course, Lesson, Readings, plain};
 use faultline_page::activity::Activity;
@@ -118,17 +118,8 @@ pub fn opening(text: &str, device: &Device) -> Opening {
 pub fn original(slug: &str) -> Original {
     let lesson = as_shown(&FILES, COURSE.lesson(slug).unwrap());
     let system = faultline_systems::find(&lesson.opening.system).unwrap();
-    let goals = goals_of(&FILES, &lesson);
     let incident = incident_of(&FILES, &lesson);
-    Original::new(
-        Material {
-            lesson,
-            goals,
-            incident,
-        },
-        system,
-        Vec::new(),
-    )
+    Original::new(Material { lesson, incident }, system, Vec::new())
 }
 
 /// The copy that a link with these edits opens.
@@ -297,7 +288,7 @@ impl Tab {
 
     fn download(&self, effect: &Effect) -> Box<dyn Activity> {
         let lesson = COURSE.lesson(&self.state.lesson().slug).unwrap();
-        let goals = LessonGoals::new(goals_of(&FILES, lesson), self.device.clone());
+        let goals = LessonGoals::new(lesson.goals.to_vec(), self.device.clone());
         if *effect == Effect::LoadGoals {
             return Box::new(goals);
         }

@@ -14,12 +14,6 @@ use crate::edits::file::Edits;
 use crate::edits::problem::{Problem, Severity};
 
 impl Edits {
-    /// Applies the changes to a lesson's goals, which are read separately from it. `lesson` must
-    /// already have had the edits applied.
-    pub fn reword_goals(&self, lesson: &Lesson, goals: &mut Vec<Goal>) {
-        reword_goals(self, lesson, goals, &mut Vec::new());
-    }
-
     /// Applies the changes to the incident of the `original` lesson, given the edited goals.
     pub fn reword_incident(&self, original: &Lesson, goals: &[Goal], incident: &mut Incident) {
         reword_incident(self, original, goals, incident, &mut Vec::new());

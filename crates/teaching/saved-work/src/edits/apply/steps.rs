@@ -173,7 +173,7 @@ impl Builder<'_> {
                 plain sentence in place of this step.";
             self.report(&step.id, Severity::Warning, message);
         }
-        if (material.goal(&step.id)).is_some_and(|goal| goal.kind() == Kind::Design) {
+        if (material.lesson.goal(&step.id)).is_some_and(|goal| goal.kind() == Kind::Design) {
             let message = "The steps that follow describe an answer to this brief, so you may want \
                 to reword them. On a site without solutions, they are blank.";
             self.report(&step.id, Severity::Warning, message);
@@ -285,7 +285,7 @@ impl Builder<'_> {
     fn push(&mut self, mut copy_step: CopyStep) {
         let original = self.original;
         let step = &mut copy_step.step;
-        let is_task = step.by_code || original.material.goal(&step.id).is_some();
+        let is_task = step.by_code || original.material.lesson.goal(&step.id).is_some();
         let place = Place::Step(step.id.clone());
         let entry = self.edits.entry(&place);
         let mut texts = Texts::at(self.edits, place, self.problems);
@@ -334,7 +334,7 @@ impl Builder<'_> {
         let needs_outcome = |CopyStep { step, .. }: &CopyStep| {
             step.by_code
                 || !step.options.is_empty()
-                || self.original.material.goal(&step.id).is_some()
+                || self.original.material.lesson.goal(&step.id).is_some()
         };
         if last.is_some_and(|last| !needs_outcome(last)) {
             return;

@@ -47,7 +47,11 @@ impl Editor {
     /// The whole list.
     pub fn rows(&self) -> Vec<Row> {
         let original = &self.original.material;
-        let challenges = original.goals.iter().filter(|goal| goal.is_challenge());
+        let challenges = original
+            .lesson
+            .goals
+            .iter()
+            .filter(|goal| goal.is_challenge());
         let mut questions: Vec<_> = original
             .lesson
             .questions

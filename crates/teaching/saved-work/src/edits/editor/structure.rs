@@ -57,7 +57,8 @@ impl Editor {
                 .material
                 .step(id)
                 .is_some_and(|step| !step.options.is_empty());
-            material.step(id).is_some() && (asks || is_exercise(id) || material.goal(id).is_some())
+            material.step(id).is_some()
+                && (asks || is_exercise(id) || material.lesson.goal(id).is_some())
         };
         let capture =
             capture.filter(|capture| !(capture.is_untouched && needs_outcome_next(before(index))));

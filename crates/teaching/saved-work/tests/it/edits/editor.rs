@@ -127,7 +127,7 @@ fn a_story_has_only_its_own_steps_and_keeps_their_view() {
     editor.set_text(Field::Narration, "Look.".to_owned());
     assert_eq!(messages(editor.edited()), "");
     let material = &editor.edited().material;
-    assert!(material.goals.is_empty() && material.lesson.questions.is_empty());
+    assert!(material.lesson.goals.is_empty() && material.lesson.questions.is_empty());
     assert_eq!(ids(&material.lesson).len(), 1);
     assert_eq!(
         (

@@ -67,7 +67,7 @@ fn every_lesson_can_have_all_of_its_labels_reworded_in_one_link() {
         assert_eq!(messages(editor.edited()), "", "{slug}");
         assert!(editor.edits().to_link().is_ok(), "{slug}");
         let after = &editor.edited().material;
-        for (new, old) in after.goals.iter().zip(&before.goals) {
+        for (new, old) in after.lesson.goals.iter().zip(before.lesson.goals.iter()) {
             for verdict in &shown_verdicts(new) {
                 let is_bare = |part: &Expr| !matches!(part, Expr::Literal(Value::Text(words)) if words.len() > 9);
                 let is_marked = format!("{verdict:?}").contains(MARK);
@@ -115,7 +115,7 @@ fn a_goals_card_is_reworded_label_by_label() {
     let unedited = editor.labels().remove(0).original;
     assert_eq!(unedited, "Bob never misses a successful write");
     editor.set_label(unedited.clone(), "Bob verpasst nichts".to_owned());
-    let goals = format!("{:?}", editor.edited().material.goals);
+    let goals = format!("{:?}", editor.edited().material.lesson.goals);
     assert!(goals.contains("says: \"Bob verpasst nichts\""));
     let text = editor.edits().to_text();
     assert_eq!(Edits::from_text(&text).as_ref(), Ok(editor.edits()));
@@ -131,7 +131,7 @@ fn a_goals_card_is_reworded_label_by_label() {
 #[test]
 fn a_verdict_keeps_its_figures_wherever_their_placeholders_go() {
     let mut editor = editor_at("94-api-errors", "redesign");
-    let verdict = |editor: &Editor| editor.edited().material.goals[2].lost[0].1.clone();
+    let verdict = |editor: &Editor| editor.edited().material.lesson.goals[2].lost[0].1.clone();
     let unedited = label_with(&editor, "K1 forced");
     let terms = verdict(&editor)[1].clone();
     assert!(unedited.starts_with("K1 forced the store through {1} terms."));
@@ -146,7 +146,7 @@ fn a_verdict_keeps_its_figures_wherever_their_placeholders_go() {
         );
         assert_eq!(
             verdict(&editor),
-            original("94-api-errors").material().goals[2].lost[0].1
+            original("94-api-errors").material().lesson.goals[2].lost[0].1
         );
     }
 }
@@ -173,7 +173,7 @@ fn a_reworded_noun_gets_a_plural_of_its_own() {
     for original in ORIGINALS.iter() {
         let slug = &original.material().lesson.slug;
         let editor = with_marked_labels(Editor::new(original, Edits::of(slug)));
-        let goals = &editor.edited().material.goals;
+        let goals = &editor.edited().material.lesson.goals;
         for part in goals.iter().flat_map(shown_verdicts).flatten() {
             if let Expr::Call(Function::Plural, arguments) = part {
                 marked_forms.push(format!("{:?}", &arguments[1..]).matches(MARK).count());
@@ -216,9 +216,9 @@ proptest! {
     #[test]
     fn a_verdict_gains_no_expression_whatever_is_typed(text in "[{}0-2a +-]{0,12}") {
         let mut editor = editor_at("94-api-errors", "redesign");
-        let usual = editor.edited().material.goals[2].lost[0].1.clone();
+        let usual = editor.edited().material.lesson.goals[2].lost[0].1.clone();
         editor.set_label(label_with(&editor, "K1 forced"), text);
-        for part in &editor.edited().material.goals[2].lost[0].1 {
+        for part in &editor.edited().material.lesson.goals[2].lost[0].1 {
             prop_assert!(matches!(part, Expr::Literal(_)) || usual.contains(part));
         }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_compiler::{Selection, goals_of, incident_of, sweeps_of};
+use faultline_compiler::{Selection, incident_of, sweeps_of};
 
 use crate::edits::labels::with_marked_labels;
 use crate::edits::steps::randomly_edited;
@@ -39,9 +39,12 @@ fn a_published_lesson_is_what_the_editor_previewed() {
         let expected = &editor.edited().material;
         let context = editor.edits().to_text();
         assert!(*lesson == editor.edited().annotated_lesson(), "{context}");
-        let goals = goals_of(files, lesson);
-        assert_eq!(goals.len(), expected.goals.len(), "{context}");
-        assert!(goals == expected.goals, "{context}");
+        for (index, step) in lesson.steps.iter().enumerate() {
+            // A brief starts from its own design instead.
+            if let Some(goal) = lesson.goal(&step.id).filter(|_| !step.is_brief) {
+                assert!(goal.start == lesson.moment(index), "{context}");
+            }
+        }
         let sweeps = sweeps_of(files, lesson).into_iter();
         let sweeps: BTreeSet<_> = sweeps.map(|sweep| sweep.step).collect();
         let charted = lesson.steps.iter().filter(|step| step.shows_sweep);

@@ -62,9 +62,7 @@ fn assert_sound(before: &Material, after: &Material, context: &str) {
     let new = &after.lesson;
     let is_task = |index: usize| {
         let step = &new.steps[index];
-        step.by_code
-            || !step.options.is_empty()
-            || after.goals.iter().any(|goal| goal.id == step.id)
+        step.by_code || !step.options.is_empty() || new.goals.iter().any(|goal| goal.id == step.id)
     };
     let skips_exercise = old
         .steps
@@ -101,8 +99,7 @@ fn assert_sound(before: &Material, after: &Material, context: &str) {
     assert_eq!(revealed(after), revealed(before), "{context}");
     let has_place = |id: &String| ids(new).contains(&&**id);
     assert!(
-        after
-            .goals
+        new.goals
             .iter()
             .all(|goal| goal.is_challenge() || has_place(&goal.id)),
         "{context}"

@@ -154,7 +154,7 @@ fn a_term_opens_its_definition_and_a_goal_takes_its_steps_heading() {
         "{say:?}"
     );
     assert!(matches!(&say[3], Inline::Emphasis(_)));
-    let goal = &edited.material.goals[0];
+    let goal = &edited.material.lesson.goals[0];
     assert_eq!(
         (&*goal.title, goal.hints.join("|")),
         ("Your turn: crown node 1.", "One|Two".to_owned())

@@ -4,8 +4,9 @@
 use std::io::{self, Write};
 
 use faultline_attempts::Headless;
-use faultline_attempts::incidents::{Incident, Shift, benchmarks};
+use faultline_attempts::incidents::{Shift, benchmarks};
 use faultline_lesson::Course;
+use faultline_lesson::incident::Incident;
 use faultline_session::Session;
 
 use crate::failure::Failure;
@@ -23,7 +24,7 @@ pub fn write(
 ) -> Result<(), Failure> {
     let session = attempt.session();
     let goal = attempt.play().goal();
-    let shift = incident.observe(session);
+    let shift = Shift::new(incident, session);
     let now = session.now();
     writeln!(out, "Timeline")?;
     for entry in shift.timeline(now) {
@@ -47,7 +48,7 @@ pub fn write(
             writeln!(
                 out,
                 "  {name:18}{}",
-                incident.observe(other.session()).score()
+                Shift::new(incident, other.session()).score()
             )?;
         }
     }

@@ -4,10 +4,11 @@ use std::rc::Rc;
 use std::time::Duration;
 use std::{process, thread};
 
-use faultline_attempts::incidents::Incident;
+use faultline_attempts::incidents::Shift;
 use faultline_attempts::{Headless, Play, PlayError};
 use faultline_lesson::Course;
 use faultline_lesson::goals::{Board, Goal, Kind, Mark};
+use faultline_lesson::incident::Incident;
 use faultline_lesson::suite::Verdict;
 use faultline_run::Run;
 use faultline_session::Session;
@@ -135,7 +136,7 @@ impl Candidate<'_> {
         let link = Address::of_saved(&session.saved(), false);
         let mut found = outcome(goal, &board);
         if let Some(incident) = incident.filter(|incident| incident.response == goal.id) {
-            found += &format!(" {}", incident.observe(session).score());
+            found += &format!(" {}", Shift::new(incident, session).score());
         }
         Ok(AttemptResult {
             goal: goal.id.clone(),

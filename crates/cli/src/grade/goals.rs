@@ -1,8 +1,8 @@
 //! Grading attempts at goals. A goal is reported as a suite with one scenario of one run.
 
-use faultline_attempts::incidents::Incident;
 use faultline_lesson::Lesson;
 use faultline_lesson::goals::Goal;
+use faultline_lesson::incident::Incident;
 use faultline_lesson::suite::{self, Kind, Report, Row, Verdict};
 
 use super::attempt::{Attempt, AttemptResult};

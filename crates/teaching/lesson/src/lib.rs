@@ -20,6 +20,7 @@ pub mod glossary;
 pub mod goals;
 pub mod hash_batch;
 pub mod hash_use;
+pub mod incident;
 pub mod lead_in;
 mod lesson;
 pub mod option_order;

@@ -1,7 +1,7 @@
 //! An edited copy of a lesson, as the page opens it. The published site loads this on demand.
 
-use faultline_attempts::incidents::Incident;
 use faultline_lesson::Lesson;
+use faultline_lesson::incident::Incident;
 use faultline_lesson::outline::LessonOutline;
 use faultline_saved_work::edits::{Edits, Original, outline_of};
 

@@ -6,8 +6,9 @@ pub(crate) mod briefing;
 mod evidence;
 mod outcome;
 
-use faultline_attempts::incidents::{Incident, Report, Shift};
+use faultline_attempts::incidents::{Report, Shift};
 use faultline_lesson::goals::Kind;
+use faultline_lesson::incident::Incident;
 use faultline_saved_work::incidents;
 use faultline_sim::Span;
 use faultline_view::Selection;
@@ -302,7 +303,7 @@ impl Activity for IncidentConsole {
         }
         match &mut self.shift {
             Some(shift) => shift.follow(page.session()),
-            None => self.shift = Some(self.incident.observe(page.session())),
+            None => self.shift = Some(Shift::new(&self.incident, page.session())),
         }
         if let Some(shift) = self.shift.as_mut().filter(|_| !page.playback.is_busy()) {
             shift.measure_at_cursor(page.session().lab(0));

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_attempts::incidents::{EntryKind, Health, Incident, Level, benchmarks};
+use faultline_attempts::incidents::{EntryKind, Health, Level, Shift, benchmarks};
 use faultline_attempts::{Headless, Input, Play};
 use faultline_compiler::{compile, incident_of, incidents_about, lint};
 use faultline_lesson::Course;
 use faultline_lesson::goals::Goal;
+use faultline_lesson::incident::Incident;
 use faultline_lesson::parser::Files;
 use faultline_run::Engine;
 use faultline_script::Python;
@@ -108,7 +109,7 @@ fn causes_are_ruled_out_until_the_real_one_is_named() {
 #[test]
 fn the_evidence_follows_the_cursor_and_secrets_wait_for_the_diagnosis() {
     let shop = Shop::new();
-    let [before, after] = [0, 1].map(|act| shop.incident.observe(shop.act(act).session()));
+    let [before, after] = [0, 1].map(|act| Shift::new(&shop.incident, shop.act(act).session()));
     let calm = "4s".parse().unwrap();
     let now = shop.incident.takeover;
     let mentions_retries = [&before, &after].map(|shift| {
@@ -142,9 +143,7 @@ fn acting_sooner_scores_better_and_the_reference_is_the_solution_as_played() {
     let script = ["timeout Users 2", "at 23s", REMEDY];
     let attempts = [&[REMEDY][..], &script, &[]].map(|script| shop.respond(script));
     let [prompt, late, idle] = attempts.each_ref().map(|attempt| {
-        shop.incident
-            .observe(attempt.session())
-            .report(attempt.board().is_won())
+        Shift::new(&shop.incident, attempt.session()).report(attempt.board().is_won())
     });
     assert!(prompt.beats(&late) && late.beats(&idle) && !idle.beats(&idle));
     assert!(prompt.score.recovery.unwrap() < late.score.recovery.unwrap());
@@ -178,7 +177,7 @@ fn a_response_that_is_recorded_in_parts_ends_like_one_that_is_recorded_whole() {
     let goal = Rc::new(shop.goals[1].clone());
     let mut session = Session::open(&shop.course, goal.start.clone()).unwrap();
     let mut play = Play::new(Rc::clone(&goal), &mut session).unwrap();
-    let mut shift = shop.incident.observe(shop.act(1).session());
+    let mut shift = Shift::new(&shop.incident, shop.act(1).session());
     session.stream(Some(Span::from_millis(1_300)));
     let mut parts = 0;
     for input in [
@@ -201,7 +200,7 @@ fn a_response_that_is_recorded_in_parts_ends_like_one_that_is_recorded_whole() {
     assert!(parts > 4);
     session.seek(goal.until, u64::MAX);
     let unstreamed = shop.respond(&[REMEDY]);
-    let expected = shop.incident.observe(unstreamed.session());
+    let expected = Shift::new(&shop.incident, unstreamed.session());
     assert_eq!(play.board(&session), unstreamed.board());
     assert_eq!(shift.report(true), expected.report(true));
     assert_eq!(shift.chart(1, goal.until), expected.chart(1, goal.until));
@@ -356,7 +355,7 @@ fn switching_the_customers_off_neither_wins_nor_erases_the_score() {
     let shop = Shop::with("moves = [", CRASH_CARD);
     let attempt = shop.respond(&["crash Users"]);
     assert!(!attempt.board().is_won());
-    assert!(shop.incident.observe(attempt.session()).score().failed > 500.0);
+    assert!(Shift::new(&shop.incident, attempt.session()).score().failed > 500.0);
 
     let forgetful = (
         "\"failed\"",

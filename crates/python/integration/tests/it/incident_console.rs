@@ -1,9 +1,10 @@
 //! The parts of an incident's console must not contradict each other.
 
 use faultline_attempts::Headless;
-use faultline_attempts::incidents::{Incident, Shift};
+use faultline_attempts::incidents::Shift;
 use faultline_compiler::incident_of;
 use faultline_lesson::goals::Mark;
+use faultline_lesson::incident::Incident;
 use faultline_sim::Time;
 use faultline_view::chart::number;
 
@@ -79,7 +80,7 @@ fn the_banner_checklist_charts_nodes_logs_and_timeline_agree() {
             moves => moves.iter().map(ToString::to_string).collect(),
         };
         let mut attempt = Headless::open(&course, goal, &goal.start, Some(&engine)).unwrap();
-        let mut shift = incident.observe(attempt.session());
+        let mut shift = Shift::new(&incident, attempt.session());
         let mut stops = 0;
         let mut watch = |attempt: &Headless| {
             shift.follow(attempt.session());

@@ -1,59 +1,12 @@
 //! An incident's charts.
 
-use std::ops::Range;
-
-use faultline_lesson::goals::expr::Expr;
 use faultline_lesson::goals::scope::Scope;
+use faultline_lesson::incident::{Panel, Style};
 use faultline_sim::Time;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line, Stretch, number};
-use serde::{Deserialize, Serialize};
 
-use crate::incidents::{Incident, Shift};
-
-/// How many charts are shown together.
-const CHARTS_PER_TAB: usize = 2;
-
-/// A chart's definition: one entry of `charts` in `incident.toml`.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-pub struct Panel {
-    /// The name of a new dashboard that begins here; none to join the last one if it has room.
-    pub tab: Option<String>,
-    /// The chart's heading, which also names a dashboard that it begins without a `tab`.
-    pub title: String,
-    /// The unit of its values, such as `%`; may be empty.
-    pub unit: String,
-    /// The chart's `lines`.
-    pub series: Vec<Series>,
-}
-
-/// A line of a chart.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-pub struct Series {
-    /// Its name in the legend.
-    pub label: String,
-    /// The quantity to plot, which is evaluated at each sample.
-    pub value: Expr,
-    /// Its colour.
-    pub tone: Tone,
-    /// The way in which its samples are drawn.
-    pub style: Style,
-}
-
-/// The way in which a line of a chart is drawn.
-#[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Style {
-    /// A plain line through the samples.
-    #[default]
-    Line,
-    /// A line with the area beneath it filled.
-    Area,
-    /// A line that stays level from each sample to the next.
-    Steps,
-    /// Dashed steps, for a threshold such as a capacity.
-    Limit,
-}
+use crate::incidents::Shift;
 
 /// A line of a chart, at the cursor.
 #[derive(Clone, Debug, PartialEq)]
@@ -69,41 +22,25 @@ pub struct Reading<'a> {
     pub is_limit: bool,
 }
 
-impl Panel {
-    pub(crate) fn read(&self, scope: &Scope) -> Vec<Option<f64>> {
-        self.series
-            .iter()
-            .map(|series| scope.value(&series.value).number())
-            .collect()
-    }
-
-    fn figure(&self, value: Option<f64>) -> String {
-        match value.map(number) {
-            Some(figure) if self.unit == "%" => figure + "%",
-            Some(figure) => figure,
-            None => "no data".to_owned(),
-        }
-    }
+/// The value of each of a chart's lines.
+pub(super) fn read(panel: &Panel, scope: &Scope) -> Vec<Option<f64>> {
+    panel
+        .series
+        .iter()
+        .map(|series| scope.value(&series.value).number())
+        .collect()
 }
 
-impl Incident {
-    /// Each dashboard's name, and the indices of its charts.
-    pub fn dashboards(&self) -> Vec<(&str, Range<usize>)> {
-        let mut tabs: Vec<(&str, Range<usize>)> = Vec::new();
-        for (index, chart) in self.charts.iter().enumerate() {
-            match tabs.last_mut() {
-                Some((_, charts)) if chart.tab.is_none() && charts.len() < CHARTS_PER_TAB => {
-                    charts.end += 1
-                }
-                _ => tabs.push((chart.tab.as_ref().unwrap_or(&chart.title), index..index + 1)),
-            }
-        }
-        tabs
+fn figure(panel: &Panel, value: Option<f64>) -> String {
+    match value.map(number) {
+        Some(figure) if panel.unit == "%" => figure + "%",
+        Some(figure) => figure,
+        None => "no data".to_owned(),
     }
 }
 
 impl Shift {
-    /// One of the charts of [`Incident::dashboards`], with the cursor at a moment. Actions are
+    /// One of the charts of the incident's dashboards, with the cursor at a moment. Actions are
     /// marked with their numbers in the timeline. The lines have no labels, because labels that
     /// show changing values would keep resizing the plot. [`Self::readings`] supplies a legend
     /// instead.
@@ -154,7 +91,7 @@ impl Shift {
         lines
             .map(|(series, value)| Reading {
                 label: &series.label,
-                figure: panel.figure(*value),
+                figure: figure(panel, *value),
                 tone: series.tone,
                 is_limit: series.style == Style::Limit,
             })
@@ -201,10 +138,10 @@ impl Shift {
             for (second, time) in self.incident.clock.ticks(now) {
                 let at = Time::from_nanos((second * 1e9) as u64);
                 if at < now && value(at).is_some() {
-                    text += &format!("{} at {time}, ", panel.figure(value(at)));
+                    text += &format!("{} at {time}, ", figure(panel, value(at)));
                 }
             }
-            text += &format!("{} now.", panel.figure(value(now)));
+            text += &format!("{} now.", figure(panel, value(now)));
         }
         text
     }

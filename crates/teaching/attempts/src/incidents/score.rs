@@ -6,7 +6,9 @@ use faultline_systems::text::grouped;
 use serde::{Deserialize, Serialize};
 
 use crate::incidents::Entry;
-use crate::incidents::clock::duration;
+
+const MINUTE: u64 = 60;
+const HOUR: u64 = 60 * MINUTE;
 
 /// The damage up to a moment.
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Serialize)]
@@ -72,5 +74,29 @@ impl Report {
             )
         };
         cost(self) < cost(other)
+    }
+}
+
+/// A length of time in its two largest units: "2 min 5 s".
+fn duration(seconds: u64) -> String {
+    match (seconds / HOUR, seconds % HOUR / MINUTE, seconds % MINUTE) {
+        (0, 0, seconds) => format!("{seconds} s"),
+        (0, minutes, 0) => format!("{minutes} min"),
+        (0, minutes, seconds) => format!("{minutes} min {seconds} s"),
+        (hours, 0, _) => format!("{hours} h"),
+        (hours, minutes, _) => format!("{hours} h {minutes} min"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_duration_has_its_two_largest_units() {
+        assert_eq!(
+            [59, 120, 125, 3601, 87_060].map(duration),
+            ["59 s", "2 min", "2 min 5 s", "1 h", "24 h 11 min"]
+        );
     }
 }

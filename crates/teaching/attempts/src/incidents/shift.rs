@@ -2,6 +2,7 @@
 //! logs.
 
 use faultline_lesson::goals::scope::{Memory, Scope};
+use faultline_lesson::incident::{Event, Incident, MAX_SAMPLES};
 use faultline_run::{Run, TimedCommand};
 use faultline_session::Session;
 use faultline_session::samples::first_difference;
@@ -9,7 +10,7 @@ use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
 use serde::{Deserialize, Serialize};
 
-use crate::incidents::{Incident, LogLine, MAX_SAMPLES, Report, Score, logs};
+use crate::incidents::{LogLine, Report, Score, dashboard, logs};
 
 /// A whole run, sampled. Its data for a moment never depends on later events.
 #[derive(Clone, Debug)]
@@ -95,16 +96,16 @@ pub enum EntryKind {
     Recovery,
 }
 
-impl Incident {
+impl Shift {
     /// Samples as much of a session's run as has been recorded. Events marked `secret` stay hidden
     /// until the learner is past the diagnosis step.
-    pub fn observe(&self, session: &Session) -> Shift {
-        let mut shift = Shift {
-            incident: self.clone(),
+    pub fn new(incident: &Incident, session: &Session) -> Self {
+        let mut shift = Self {
+            incident: incident.clone(),
             run: session.edits(),
             samples: Vec::new(),
             at_cursor: None,
-            sightings: vec![None; self.events.len()],
+            sightings: vec![None; incident.events.len()],
             actions: Vec::new(),
             logs: Vec::new(),
             alert: None,
@@ -121,11 +122,12 @@ impl Incident {
         let commands = lab
             .commands()
             .into_iter()
-            .filter(|placed| placed.at >= self.takeover);
+            .filter(|placed| placed.at >= self.incident.takeover);
         commands
             .filter_map(|placed| {
                 let normal_form = lab.normal_form(&placed.text);
                 let (_, label) = self
+                    .incident
                     .actions
                     .iter()
                     .find(|(command, _)| lab.normal_form(command) == normal_form)?;
@@ -136,9 +138,7 @@ impl Incident {
             })
             .collect()
     }
-}
 
-impl Shift {
     /// Updates the shift after a session's run has changed, keeping the samples from before the
     /// change. The session must not be waiting for a recording.
     pub fn follow(&mut self, session: &Session) {
@@ -180,7 +180,7 @@ impl Shift {
     /// between two samples.
     pub fn measure_at_cursor(&mut self, lab: &Lab) {
         if self.sample_at(lab.now()).at != lab.now() {
-            let (moves, _): (Vec<_>, Vec<_>) = self.incident.actions_in(lab).into_iter().unzip();
+            let (moves, _): (Vec<_>, Vec<_>) = self.actions_in(lab).into_iter().unzip();
             self.at_cursor = Some(self.measure(&Memory::from_zero(lab).scope(lab, &moves)));
         }
     }
@@ -199,7 +199,7 @@ impl Shift {
     }
 
     fn sample_until(&mut self, mut lab: Lab, every: Span, last: Time) {
-        let (moves, actions): (Vec<_>, _) = self.incident.actions_in(&lab).into_iter().unzip();
+        let (moves, actions): (Vec<_>, _) = self.actions_in(&lab).into_iter().unzip();
         let memory = Memory::from_zero(&lab);
         let next = |at: &Time| (*at < last).then(|| last.min(*at + every));
         let first = self
@@ -254,7 +254,7 @@ impl Shift {
             values: incident
                 .charts
                 .iter()
-                .map(|chart| chart.read(scope))
+                .map(|chart| dashboard::read(chart, scope))
                 .collect(),
             status: scope.try_fill(&incident.status).unwrap_or_default(),
             is_healthy: scope.holds(&incident.healthy),
@@ -273,7 +273,7 @@ impl Shift {
     }
 
     /// The events that the learner may know of.
-    pub(crate) fn events(&self) -> impl Iterator<Item = (&crate::incidents::Event, &Sighting)> {
+    pub(crate) fn events(&self) -> impl Iterator<Item = (&Event, &Sighting)> {
         let all = self.incident.events.iter().zip(&self.sightings);
         all.filter(|(event, _)| !(event.is_secret && self.hides_secrets))
             .filter_map(|(event, sighting)| Some((event, sighting.as_ref()?)))

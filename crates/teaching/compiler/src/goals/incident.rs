@@ -9,7 +9,7 @@ mod values;
 pub(super) use proof::prove;
 pub(super) use response::adapt;
 
-use faultline_attempts::incidents::Incident;
+use faultline_lesson::incident::Incident;
 use faultline_lesson::parser::folder::INCIDENT;
 use faultline_lesson::parser::{Diagnostics, Files, Source};
 use faultline_lesson::{Lesson, Link};

@@ -3,9 +3,10 @@
 
 use std::task::Poll;
 
-use faultline_attempts::incidents::{Incident, Shift, benchmarks};
+use faultline_attempts::incidents::{Shift, benchmarks};
 use faultline_lesson::Course;
 use faultline_lesson::goals::Goal;
+use faultline_lesson::incident::Incident;
 use faultline_run::{Recorded, RecordingRequest, Run};
 use faultline_session::Session;
 use faultline_systems::SystemInfo;
@@ -92,7 +93,7 @@ impl Benchmarks {
             *benchmark = if session.needs_recording() {
                 Benchmark::Failed
             } else {
-                Benchmark::Known(Box::new(incident.observe(session)))
+                Benchmark::Known(Box::new(Shift::new(incident, session)))
             };
         }
         self.recorder.finish();

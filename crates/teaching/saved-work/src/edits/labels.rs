@@ -4,11 +4,11 @@
 
 mod template;
 
-use faultline_attempts::incidents::Incident;
 use faultline_lesson::goals::checklist::Item;
 use faultline_lesson::goals::expr::Template;
 use faultline_lesson::goals::moves::Grant;
 use faultline_lesson::goals::{Goal, Terms};
+use faultline_lesson::incident::Incident;
 use faultline_lesson::suite::Suite;
 
 pub(crate) use template::check_placeholders;

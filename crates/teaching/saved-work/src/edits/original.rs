@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use faultline_attempts::incidents::Incident;
 use faultline_lesson::glossary::LINK_PREFIX;
 use faultline_lesson::goals::Goal;
+use faultline_lesson::incident::Incident;
 use faultline_lesson::outline::GoalOutline;
 use faultline_lesson::question::Question;
 use faultline_lesson::{Block, Inline, Lesson, Step, plain};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_attempts::incidents::dashboard::Style;
+use faultline_lesson::incident::Style;
 use faultline_lesson::parser::manifest::Text;
 use serde::Deserialize;
 use toml::Spanned;

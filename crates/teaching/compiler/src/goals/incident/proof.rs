@@ -2,8 +2,9 @@
 //! the remedy must bring a recovery.
 
 use faultline_attempts::Headless;
-use faultline_attempts::incidents::{Health, Incident, Shift};
+use faultline_attempts::incidents::{Health, Shift};
 use faultline_lesson::goals::Goal;
+use faultline_lesson::incident::Incident;
 use faultline_lesson::parser::{Diagnostics, Files};
 use faultline_lesson::words::{has_phrase, stems};
 use faultline_lesson::{Block, Course, Lesson, plain};
@@ -122,7 +123,7 @@ impl Proof<'_> {
     fn check_diagnosis(&mut self, attempt: &Headless) {
         let session = attempt.session();
         let takeover = self.incident.takeover;
-        let shift = self.incident.observe(session);
+        let shift = Shift::new(self.incident, session);
         if shift.health(takeover).0 != Health::Firing {
             let message =
                 format!("the alert is not firing at {takeover}, when the learner takes over");
@@ -184,7 +185,7 @@ impl Proof<'_> {
     }
 
     fn check_remedy(&mut self, attempt: &mut Headless, response: &Goal) {
-        let idle = self.incident.observe(attempt.session());
+        let idle = Shift::new(self.incident, attempt.session());
         let mut cards = 0;
         let played = attempt.finish(&response.solution, &mut |now| {
             cards = cards.max(now.board().offers.len())
@@ -197,7 +198,7 @@ impl Proof<'_> {
                 "{cards} actions are on offer at once; at most {MAX_CARDS} fit"
             )));
         }
-        let remedied = self.incident.observe(attempt.session());
+        let remedied = Shift::new(self.incident, attempt.session());
         self.problems.extend(remedied.flaw().map(general_problem));
         let message = match (remedied.score().recovery, idle.score().recovery) {
             (None, _) => "the service is not healthy at the end of the solution",

@@ -2,11 +2,12 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use faultline_attempts::incidents::dashboard::{Panel, Series};
-use faultline_attempts::incidents::{Clock, Event, Incident, MAX_SAMPLES, PostMortem, Runbook};
 use faultline_lesson::goals::expr::{Expr, Template};
 use faultline_lesson::goals::translate::Translator;
 use faultline_lesson::goals::{Goal, Kind, Terms};
+use faultline_lesson::incident::{
+    Clock, Event, Incident, MAX_SAMPLES, Panel, PostMortem, Runbook, Series,
+};
 use faultline_lesson::parser::Files;
 use faultline_lesson::parser::manifest::Text;
 use faultline_lesson::{Lesson, Link};

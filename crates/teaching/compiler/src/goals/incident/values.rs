@@ -2,9 +2,9 @@
 
 use std::iter::successors;
 
-use faultline_attempts::incidents::{Incident, MAX_SAMPLES};
 use faultline_lesson::goals::expr::{Expr, Function, Value};
 use faultline_lesson::goals::scope::{Memory, Scope};
+use faultline_lesson::incident::{Incident, MAX_SAMPLES};
 use faultline_lesson::parser::manifest::Text;
 use faultline_session::Session;
 use faultline_sim::{Span, Time};

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use faultline_attempts::incidents::Incident;
 use faultline_lesson::Lesson;
 use faultline_lesson::goals::{Goal, Terms};
+use faultline_lesson::incident::Incident;
 use faultline_lesson::suite::Suite;
 
 use super::texts::Texts;

@@ -1,7 +1,8 @@
 //! The real outage behind an incident, and how the model differs from it.
 
-use faultline_lesson::{Block, Inline, Link};
 use serde::{Deserialize, Serialize};
+
+use crate::{Block, Inline, Link};
 
 /// The post-mortem that the last step of an incident shows.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]

@@ -71,12 +71,12 @@ impl Clock {
     }
 
     /// How many whole seconds pass on the clock during `span` of simulated time.
-    pub(crate) fn seconds(self, span: Span) -> u64 {
+    pub fn seconds(self, span: Span) -> u64 {
         span.as_nanos().saturating_mul(self.scale) / 1_000_000_000
     }
 
     /// Round times of day up to a moment, each with its simulated second.
-    pub(crate) fn ticks(self, end: Time) -> Vec<(f64, String)> {
+    pub fn ticks(self, end: Time) -> Vec<(f64, String)> {
         let length = self.seconds(end.since(Time::ZERO));
         let step = TICK_STEPS
             .into_iter()
@@ -101,17 +101,6 @@ fn format_time_of_day(seconds: u64, has_seconds: bool) -> String {
         format!("{hour:02}:{minute:02}:{:02}", seconds % MINUTE)
     } else {
         format!("{hour:02}:{minute:02}")
-    }
-}
-
-/// A length of time in its two largest units: "2 min 5 s".
-pub(crate) fn duration(seconds: u64) -> String {
-    match (seconds / HOUR, seconds % HOUR / MINUTE, seconds % MINUTE) {
-        (0, 0, seconds) => format!("{seconds} s"),
-        (0, minutes, 0) => format!("{minutes} min"),
-        (0, minutes, seconds) => format!("{minutes} min {seconds} s"),
-        (hours, 0, _) => format!("{hours} h"),
-        (hours, minutes, _) => format!("{hours} h {minutes} min"),
     }
 }
 
@@ -140,10 +129,6 @@ mod tests {
         assert_eq!(
             clock.ticks(end)[..2],
             [(4.0, "23:00".into()), (34.0, "00:00".into())]
-        );
-        assert_eq!(
-            [59, 120, 125, 3601, 87_060].map(duration),
-            ["59 s", "2 min", "2 min 5 s", "1 h", "24 h 11 min"]
         );
     }
 }

@@ -74,7 +74,7 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> LessonRef {
         ),
         ("tests.json", serde_json::to_vec(&specifications).ok()),
     ];
-    if let Some(incident) = &copy.incident {
+    if let Some(incident) = copy.lesson.incident.as_deref() {
         files.push(("incident.bin", postcard::to_vec(incident).ok()));
     }
     let named = |(kind, bytes): (&str, Option<Vec<u8>>)| Some((format!("{slug}.{kind}"), bytes?));

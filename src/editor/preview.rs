@@ -73,7 +73,7 @@ impl Preview {
     /// Chooses what the preview shows for the open form and the field that has the focus, if any.
     pub fn show(&mut self, editor: &Editor, field: Option<Field>) {
         let step = match editor.selected() {
-            Place::Challenge(id) if editor.edited().material.lesson.goal(id).is_some() => id,
+            Place::Challenge(id) if editor.edited().lesson.goal(id).is_some() => id,
             _ => &editor.previewed_step().id,
         };
         if self
@@ -242,8 +242,7 @@ impl Open {
 
     fn card(&self) -> El {
         let editor = self.editor();
-        let material = &self.editor().edited().material;
-        let lesson = &material.lesson;
+        let lesson = &self.editor().edited().lesson;
         let card = el("div")
             .class("prose card")
             .set("tabindex", "0")

@@ -1,9 +1,11 @@
 //! Loading the lesson or the playground that edits apply to.
 
+use std::sync::Arc;
+
 use faultline_lesson::Lesson;
 use faultline_lesson::suite::Suite;
 use faultline_run::Run;
-use faultline_saved_work::edits::{Material, Original};
+use faultline_saved_work::edits::Original;
 use faultline_systems::SystemInfo;
 use serde::Deserialize;
 
@@ -40,12 +42,8 @@ impl Source {
             ..(reader.playground)(system)
         };
         let lesson = (reader.standalone)(&run, system);
-        let material = Material {
-            lesson,
-            ..Material::default()
-        };
         Ok(Some(Self {
-            original: Original::new(material, system, slugs()),
+            original: Original::new(lesson, system, slugs()),
             system,
             is_lesson: false,
             published: None,
@@ -67,9 +65,9 @@ impl Source {
         if !lesson.goal_ids.is_empty() {
             lesson.set_goals(fetch_published(&format!("{stem}.goals.bin")).await?);
         }
-        let mut incident = None;
         if lesson.diagnosis.is_some() {
-            incident = Some(fetch_published(&format!("{stem}.incident.bin")).await?);
+            let incident = fetch_published(&format!("{stem}.incident.bin")).await?;
+            lesson.incident = Some(Arc::new(incident));
         }
         if lesson.steps.iter().any(|step| step.by_code) {
             let json = fetch_bytes(&format!("{stem}.tests.json")).await?;
@@ -80,9 +78,8 @@ impl Source {
                 .map(|entry| entry.suite)
                 .collect();
         }
-        let material = Material { lesson, incident };
         Ok(Self {
-            original: Original::new(material, system, slugs()),
+            original: Original::new(lesson, system, slugs()),
             system,
             is_lesson: true,
             published,
@@ -90,7 +87,7 @@ impl Source {
     }
 
     pub fn lesson(&self) -> &Lesson {
-        &self.original.material().lesson
+        self.original.lesson()
     }
 }
 

@@ -27,7 +27,7 @@ impl Open {
         let redo = || action("edit-redo", "Redo", || Msg::edit(Editor::redo));
         let title = el("div")
             .class("title")
-            .child(el("h1").text(self.editor().edited().material.lesson.title.clone()))
+            .child(el("h1").text(self.editor().edited().lesson.title.clone()))
             .child(el("small").id("edit-standing").text(self.save_status()));
         let from_step = self.editor().resumed_step().map(|(number, _)| {
             el("span")

@@ -10,7 +10,6 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_attempts::Headless;
-use faultline_compiler::incident_of;
 use faultline_lesson::goals::{Board, Goal, Kind, Line, Subject};
 use faultline_session::sharing::Address;
 use faultline_systems::Lab;
@@ -78,7 +77,7 @@ Examples:
   faultline goal 81-launch-day design --design mine.toml";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let (course, sources) = args
+    let (course, _) = args
         .lessons
         .course_with_lesson(&args.lesson)
         .map_err(Failure::refused)?;
@@ -126,8 +125,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     });
     write_result?;
     let board = board.map_err(Failure::refused)?;
-    if let Some(incident) = incident_of(sources.files(), lesson) {
-        incident::write(&course, &incident, &attempt, out)?;
+    if let Some(incident) = &lesson.incident {
+        incident::write(&course, incident, &attempt, out)?;
     }
     let link = Address::of_saved(&attempt.session().saved(), false).map_err(Failure::refused)?;
     writeln!(out, "{link}")?;

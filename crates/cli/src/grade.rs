@@ -24,7 +24,6 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_compiler::incident_of;
 use faultline_lesson::suite::Verdict;
 
 use self::class::{Input, Per, Submission};
@@ -140,9 +139,9 @@ impl Args {
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let task = &args.task;
     // Exit code 1 reports on the hand-ins, so a broken course is a refusal (exit code 2) instead.
-    let (course, sources) = task.course().map_err(Failure::refused)?;
+    let course = task.course().map_err(Failure::refused)?;
     let lesson = lesson_named(&course, &task.lesson)?;
-    let required_goals = task.required_goals(lesson, &lesson.goals)?;
+    let required_goals = task.required_goals(lesson)?;
     let gradebook = args.book.open()?;
     let reader = Reader {
         course: &course,
@@ -162,15 +161,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         let grades = exercise::grade(args, lesson, &suite, &lesson.goals, &class)?;
         (suite.step, grades)
     } else {
-        let incident = incident_of(sources.files(), lesson);
-        let grades = goals::grade(
-            args,
-            lesson,
-            incident.as_ref(),
-            &lesson.goals,
-            &required_goals,
-            &class,
-        )?;
+        let grades = goals::grade(args, lesson, &required_goals, &class)?;
         (task.step.clone().unwrap_or(task.goal.join(",")), grades)
     };
     let max_points = gradebook

@@ -43,9 +43,9 @@ Examples:
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let task = &args.task;
-    let (course, _) = task.course()?;
+    let course = task.course()?;
     let lesson = lesson_named(&course, &task.lesson)?;
-    if task.required_goals(lesson, &lesson.goals)?.is_empty() {
+    if task.required_goals(lesson)?.is_empty() {
         crate::evidence::note_if_missing(&suite_of(lesson, task.step.as_deref())?);
     }
     let folder = task.lessons.folder();

@@ -2,7 +2,6 @@
 
 use faultline_lesson::Lesson;
 use faultline_lesson::goals::Goal;
-use faultline_lesson::incident::Incident;
 use faultline_lesson::suite::{self, Kind, Report, Row, Verdict};
 
 use super::attempt::{Attempt, AttemptResult};
@@ -15,13 +14,10 @@ use crate::jobs::Aborted;
 /// The most links that are replayed for one student.
 const ATTEMPTS_MAX: usize = 100;
 
-/// A grade for each submission. `all` is every goal of the lesson, and `required` lists the goals
-/// that the students must solve.
+/// A grade for each submission. `required` lists the goals that the students must solve.
 pub fn grade(
     args: &Args,
     lesson: &Lesson,
-    incident: Option<&Incident>,
-    all: &[Goal],
     required: &[Goal],
     class: &[Submission],
 ) -> Result<Vec<Grade>, Failure> {
@@ -35,7 +31,7 @@ pub fn grade(
         let name = hand_in.name.clone();
         let content = hand_in.content.clone();
         entries.push(
-            match content.map(|content| attempt(content, lesson, incident, all, required)) {
+            match content.map(|content| attempt(content, lesson, required)) {
                 Ok(Ok(attempt)) => {
                     attempts.push(attempt);
                     Ok(name)
@@ -47,7 +43,7 @@ pub fn grade(
     }
     let mut results = args.parallelism.run(&attempts)?.into_iter();
     let mut grade_next_replay = |name| match results.next().expect("a result for each attempt") {
-        Ok(Ok(result)) => grade_of_attempt(name, result, all, &args.task.site),
+        Ok(Ok(result)) => grade_of_attempt(name, result, &lesson.goals, &args.task.site),
         Ok(Err(why)) => Grade::untested(name, Verdict::Failed, why),
         // A replay runs the lesson's program and none of the student's code, so an aborted one is
         // undecided rather than failed.
@@ -150,13 +146,8 @@ fn grade_per_goal(submission: &Submission, played: &[Grade], required: &[Goal]) 
 }
 
 /// The attempt to replay, or the reason why the hand-in fails without a replay.
-fn attempt(
-    content: Content,
-    lesson: &Lesson,
-    incident: Option<&Incident>,
-    all: &[Goal],
-    required: &[Goal],
-) -> Result<Attempt, String> {
+fn attempt(content: Content, lesson: &Lesson, required: &[Goal]) -> Result<Attempt, String> {
+    let incident = lesson.incident.as_deref();
     let (run, container) = match content {
         Content::Run(run, container) => (run, container),
         Content::Designs(runs) => {
@@ -173,7 +164,7 @@ fn attempt(
             lesson.slug
         ));
     }
-    let candidates = match all.iter().find(|goal| goal.id == run.step) {
+    let candidates = match lesson.goal(&run.step) {
         Some(named) if required.iter().all(|goal| goal.id != named.id) => {
             let ids: Vec<_> = required.iter().map(|goal| &*goal.id).collect();
             return Err(format!(

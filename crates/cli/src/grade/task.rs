@@ -1,6 +1,5 @@
 //! The homework task: the arguments that `grade` and `autograder` share.
 
-use faultline_compiler::Selection;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::{Course, Lesson};
 
@@ -43,9 +42,9 @@ pub struct Task {
 }
 
 impl Task {
-    /// The course and its files. `site --include` publishes lessons that the folder does not list,
-    /// so the lesson may also be a built-in one.
-    pub fn course(&self) -> Result<(Course, Selection), Failure> {
+    /// The course. `site --include` publishes lessons that the folder does not list, so the lesson
+    /// may also be a built-in one.
+    pub fn course(&self) -> Result<Course, Failure> {
         let (mut course, mut sources) = self.lessons.course_and_sources()?;
         let slug = &self.lesson;
         if course.lesson(slug).is_none()
@@ -58,7 +57,7 @@ impl Task {
             ));
             course = extended;
         }
-        Ok((course, sources))
+        Ok(course)
     }
 
     pub fn max_points(&self) -> f64 {
@@ -66,7 +65,8 @@ impl Task {
     }
 
     /// The goals that are to be solved; none if an exercise is to be graded.
-    pub fn required_goals(&self, lesson: &Lesson, all: &[Goal]) -> Result<Vec<Goal>, Failure> {
+    pub fn required_goals(&self, lesson: &Lesson) -> Result<Vec<Goal>, Failure> {
+        let all = &*lesson.goals;
         let has_only_goals = !all.is_empty() && lesson.steps.iter().all(|step| !step.by_code);
         let ids = match &self.step {
             Some(id) if has_only_goals || all.iter().any(|goal| goal.id == *id) => {

@@ -1,12 +1,11 @@
 //! The folder `edits`: an instructor's changes to the course's lessons.
 //!
-//! Lint plays the lessons as they were written, and the edits are applied afterwards. Incidents
-//! are read from a lesson's files on demand, so the function that reads them applies the edits too.
+//! Lint plays the lessons as they were written, and the edits are applied afterwards.
 
 use faultline_input::nearest::did_you_mean;
 use faultline_lesson::parser::{Diagnostic, Files};
 use faultline_lesson::{Course, Lesson};
-use faultline_saved_work::edits::{Edited, Edits, FOLDER, FileError, Material, Original, Severity};
+use faultline_saved_work::edits::{Edited, Edits, FOLDER, FileError, Original, Severity};
 use faultline_session::Session;
 use faultline_systems::text::shortened;
 
@@ -79,17 +78,11 @@ impl Selection {
         selection
     }
 
-    /// A lesson of the course [without edits](Self::without_edits), with everything needed to apply
-    /// edits to it.
+    /// A lesson of the course [without edits](Self::without_edits), ready for edits.
     pub fn original(&self, lesson: &Lesson) -> Option<Original> {
-        let incident = crate::incident_of(&self.files, lesson);
-        let material = Material {
-            lesson: lesson.clone(),
-            incident,
-        };
         let slugs = self.known().into_iter().map(str::to_owned).collect();
         let system = faultline_systems::find(&lesson.opening.system)?;
-        Some(Original::new(material, system, slugs))
+        Some(Original::new(lesson.clone(), system, slugs))
     }
 
     /// Applies the edits to the course as it was compiled without them.
@@ -190,7 +183,7 @@ impl Applied {
         }
         // Open each edited step's run in a session, which is the only way to check that its
         // commands are valid.
-        let lesson = &edited.material.lesson;
+        let lesson = &edited.lesson;
         let course = Course::of(lesson.clone());
         for (index, step) in lesson.steps.iter().enumerate() {
             let is_edited = edited.notes.iter().any(|note| note.step == step.id);

@@ -59,7 +59,7 @@ pub use course_file::{broker_of, title_problem, wants_no_solutions};
 pub use edits::{Applied, edits_of};
 pub use goals::{
     brief::{AnswerKey, Trick, answer_keys_of, briefs_about, solution_in_words},
-    incident::{incident_of, incidents_about},
+    incident::incidents_about,
 };
 pub use practice::practice_of;
 pub use selection::Selection;
@@ -264,7 +264,7 @@ fn read<'a>(
         }
         lesson.suites = suites::read(folder, &lesson, diagnostics).into();
         goals::add_to(files, &mut lesson, diagnostics);
-        lesson.diagnosis = goals::incident::diagnosis_step(selection, &lesson, diagnostics);
+        goals::incident::add_to(selection, &mut lesson, diagnostics);
         goals::brief::check(selection, &lesson, diagnostics);
         practice::check(files, &lesson, diagnostics);
         let (questions, main_questions) = questions::read(files, folder.slug, diagnostics);

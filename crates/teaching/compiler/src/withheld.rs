@@ -16,6 +16,10 @@ fn path(slug: &str) -> String {
 /// each of a lesson's ids.
 pub fn withhold(selection: &mut Selection, lesson: &mut Lesson, ids: &[String]) {
     selection.files.insert(path(&lesson.slug), ids.join("\n"));
+    // An incident cannot be played without the goals of all its steps.
+    if (lesson.goals.iter()).any(|goal| !goal.is_challenge() && ids.contains(&goal.id)) {
+        lesson.incident = None;
+    }
     let mut goals = lesson.goals.to_vec();
     goals.retain(|goal| !ids.contains(&goal.id));
     lesson.set_goals(goals);

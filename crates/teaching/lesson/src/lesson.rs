@@ -14,6 +14,7 @@ use crate::caption::Caption;
 use crate::check::Check;
 use crate::glossary::Term;
 use crate::goals::Goal;
+use crate::incident::Incident;
 use crate::path::Path;
 use crate::prose::{Block, Inline};
 use crate::puzzle::Puzzle;
@@ -159,6 +160,9 @@ pub struct Lesson {
     /// no step. The page fetches them separately.
     #[serde(skip)]
     pub goals: Arc<[Goal]>,
+    /// Its monitoring and post-mortem, if it is an incident. The page fetches them separately.
+    #[serde(skip)]
+    pub incident: Option<Arc<Incident>>,
 }
 
 /// How much of a lesson comes before its "Go deeper" part.
@@ -378,11 +382,17 @@ impl Lesson {
             questions: Vec::new(),
             goal_ids: Vec::new(),
             goals: Arc::default(),
+            incident: None,
             diagnosis: None,
             annotations: None,
             code: None,
             ..self.clone()
         }
+    }
+
+    /// The step with this id.
+    pub fn step(&self, id: &str) -> Option<&Step> {
+        self.steps.iter().find(|step| step.id == id)
     }
 
     /// The goal of the step with this id, or the challenge.

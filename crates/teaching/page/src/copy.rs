@@ -1,17 +1,14 @@
 //! An edited copy of a lesson, as the page opens it. The published site loads this on demand.
 
 use faultline_lesson::Lesson;
-use faultline_lesson::incident::Incident;
 use faultline_lesson::outline::LessonOutline;
 use faultline_saved_work::edits::{Edits, Original, outline_of};
 
 /// An edited copy, in the same form as any other lesson that the page opens.
 #[derive(Clone)]
 pub struct LessonCopy {
-    /// Its steps, goals, prose and closing questions.
+    /// The lesson with the link's edits.
     pub lesson: Lesson,
-    /// Its incident, in place of the original's.
-    pub incident: Option<Incident>,
 }
 
 /// Pairs each step that the copy skips with the kept step before it. Both are marked done together,
@@ -40,11 +37,8 @@ impl LessonCopy {
         lesson.story = is_story.then(|| code.to_owned());
         let annotations = lesson.annotations.get_or_insert_default();
         annotations.copy = (!is_story).then(|| code.to_owned());
-        annotations.skipped = skipped(&original.material().lesson, &edited.material.lesson);
-        Self {
-            lesson,
-            incident: edited.material.incident,
-        }
+        annotations.skipped = skipped(original.lesson(), &edited.lesson);
+        Self { lesson }
     }
 
     /// The original's outline, with this copy's goals and questions.
@@ -71,7 +65,7 @@ impl LessonCopy {
             (steps.collect::<Vec<_>>(), copy.lesson.opening.clone())
         };
         self.lesson.goals == other.lesson.goals
-            && self.incident == other.incident
+            && self.lesson.incident == other.lesson.incident
             && self.lesson.suites == other.lesson.suites
             && skeleton(self) == skeleton(other)
     }

@@ -26,5 +26,5 @@ pub use file::{Edits, Entry, FOLDER, FileError, MAX_FILE_BYTES, SUFFIX, StoryOf}
 pub use labels::{Label, Section};
 pub use link::CopyLinkError;
 pub use moment::Moment;
-pub use original::{Material, Original, outline_of};
+pub use original::{Original, outline_of};
 pub use problem::{Problem, Severity};

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_attempts::incidents::{EntryKind, Health, Level, Shift, benchmarks};
 use faultline_attempts::{Headless, Input, Play};
-use faultline_compiler::{compile, incident_of, incidents_about, lint};
+use faultline_compiler::{compile, incidents_about, lint};
 use faultline_lesson::Course;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::incident::Incident;
@@ -70,7 +70,7 @@ impl Shop {
         let course = compile(&files).unwrap();
         Self {
             goals: course.lessons[0].goals.to_vec(),
-            incident: incident_of(&files, &course.lessons[0]).unwrap(),
+            incident: course.lessons[0].incident.as_deref().unwrap().clone(),
             engine: engine(),
             course,
         }
@@ -408,7 +408,7 @@ fn a_damaged_file_is_either_refused_or_read() {
         let scrap = scraps[random.below(scraps.len())];
         text.replace_range(at..at + random.below(4), scrap);
         match compile(&files) {
-            Ok(course) => assert!(incident_of(&files, &course.lessons[0]).is_some(), "{seed}"),
+            Ok(course) => assert!(course.lessons[0].incident.is_some(), "{seed}"),
             Err(found) => assert_eq!(found[0].file, "60-shop/incident.toml", "{seed}"),
         }
     }

@@ -2,13 +2,12 @@
 
 use faultline_attempts::Headless;
 use faultline_attempts::incidents::Shift;
-use faultline_compiler::incident_of;
 use faultline_lesson::goals::Mark;
 use faultline_lesson::incident::Incident;
 use faultline_sim::Time;
 use faultline_view::chart::number;
 
-use crate::lessons::{course, engine, lessons};
+use crate::lessons::{course, engine};
 
 /// Each incident with a response, the node that sends requests, and the chart of those requests.
 const INCIDENTS: [(&str, &[&str], &str, usize); 4] = [
@@ -63,7 +62,6 @@ fn assert_same_time(shift: &Shift, logged: &str, entry: &str) {
 
 #[test]
 fn the_banner_checklist_charts_nodes_logs_and_timeline_agree() {
-    let files = lessons();
     let course = course();
     let engine = engine();
     for seed in faultline_testing::seeds(1, 4) {
@@ -73,18 +71,18 @@ fn the_banner_checklist_charts_nodes_logs_and_timeline_agree() {
             .iter()
             .find(|lesson| lesson.slug == slug)
             .unwrap();
-        let incident = incident_of(&files, lesson).unwrap();
+        let incident = lesson.incident.as_deref().unwrap();
         let goal = lesson.goal("respond").unwrap();
         let script = match script {
             [] => goal.solution.clone(),
             moves => moves.iter().map(ToString::to_string).collect(),
         };
         let mut attempt = Headless::open(&course, goal, &goal.start, Some(&engine)).unwrap();
-        let mut shift = Shift::new(&incident, attempt.session());
+        let mut shift = Shift::new(incident, attempt.session());
         let mut stops = 0;
         let mut watch = |attempt: &Headless| {
             shift.follow(attempt.session());
-            assert_figures_agree(&incident, &shift, attempt, (node, chart));
+            assert_figures_agree(incident, &shift, attempt, (node, chart));
             stops += 1;
         };
         attempt.finish(&script, &mut watch).unwrap();

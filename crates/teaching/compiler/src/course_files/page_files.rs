@@ -30,7 +30,7 @@ use faultline_lesson::{Course, Lesson, plain};
 use faultline_session::reader::search::Corpus;
 
 use crate::course_files::{Playgrounds, thumbnail};
-use crate::{Selection, as_shown, incident_of, practice_of, sweeps_of};
+use crate::{Selection, as_shown, practice_of, sweeps_of};
 
 /// The contents of a site's `course` folder by name, for a course and the selection that it was
 /// compiled from.
@@ -108,7 +108,7 @@ pub fn page_files(
                 encoded(&*lesson.goals),
             ));
         }
-        if let Some(incident) = &incident_of(sources, lesson) {
+        if let Some(incident) = lesson.incident.as_deref() {
             files.push((format!("{}.incident.bin", lesson.slug), encoded(incident)));
         }
         if !sweeps.is_empty() {

@@ -9,7 +9,8 @@ mod values;
 pub(super) use proof::prove;
 pub(super) use response::adapt;
 
-use faultline_lesson::incident::Incident;
+use std::sync::Arc;
+
 use faultline_lesson::parser::folder::INCIDENT;
 use faultline_lesson::parser::{Diagnostics, Files, Source};
 use faultline_lesson::{Lesson, Link};
@@ -17,20 +18,6 @@ use faultline_lesson::{Lesson, Link};
 use super::links::{check_lessons, link_to};
 use crate::Selection;
 use file::File;
-
-/// The incident of a lesson that was compiled from these files, if it is one.
-pub fn incident_of(files: &Files, lesson: &Lesson) -> Option<Incident> {
-    let (_, file) = parse(files, &lesson.slug, &mut Diagnostics::default())?;
-    let Some(edits) = crate::edits_of(files, lesson) else {
-        return reader::read(files, &file, lesson).ok();
-    };
-    // The file describes all three of the incident's goals, but the edits may have skipped some.
-    // Read it against the lesson's original steps, and apply the edits afterwards.
-    let unedited = lesson.annotations.as_ref()?.original.as_deref()?;
-    let mut incident = reader::read(files, &file, unedited).ok()?;
-    edits.reword_incident(unedited, &lesson.goals, &mut incident);
-    Some(incident)
-}
 
 /// The incidents whose post-mortems link to a lesson.
 pub fn incidents_about(files: &Files, slug: &str) -> Vec<Link> {
@@ -61,24 +48,23 @@ fn parse<'a>(
     Some((source, file.ok()?))
 }
 
-/// If the lesson is an incident, the id of the step in which the cause is named. Reports what is
-/// wrong with the file, without playing anything.
-pub(crate) fn diagnosis_step(
-    selection: &Selection,
-    lesson: &Lesson,
-    diagnostics: &mut Diagnostics,
-) -> Option<String> {
+/// Reads a lesson's incident into it, if it is one. Reports what is wrong with the file, without
+/// playing anything.
+pub(crate) fn add_to(selection: &Selection, lesson: &mut Lesson, diagnostics: &mut Diagnostics) {
     let files = selection.files();
-    let (source, file) = parse(files, &lesson.slug, diagnostics)?;
-    let mut diagnosis = None;
-    // Skip this if the lesson already has errors. An invalid goal is left out of it, so it
+    let Some((source, file)) = parse(files, &lesson.slug, diagnostics) else {
+        return;
+    };
+    // Skip this if the lesson already has errors. An invalid goal is left out of the lesson, so it
     // would be reported a second time as missing.
     if !diagnostics.any_in(&lesson.slug) {
         match reader::read(files, &file, lesson) {
-            Ok(incident) => diagnosis = Some(incident.diagnosis),
+            Ok(incident) => {
+                lesson.diagnosis = Some(incident.diagnosis.clone());
+                lesson.incident = Some(Arc::new(incident));
+            }
             Err((span, message)) => diagnostics.add(&source, span, message),
         }
     }
     check_lessons(selection, &file.post_mortem.lessons, &source, diagnostics);
-    diagnosis
 }

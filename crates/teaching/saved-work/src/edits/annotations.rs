@@ -12,7 +12,7 @@ impl Edited {
     pub fn annotated_lesson(&self) -> Lesson {
         Lesson {
             annotations: Some(self.annotations()),
-            ..self.material.lesson.clone()
+            ..self.lesson.clone()
         }
     }
 
@@ -22,7 +22,7 @@ impl Edited {
         let with_added_question = self.notes.iter().filter(|step| step.adds_question);
         let added_questions: Vec<_> = with_added_question.map(|step| step.step.clone()).collect();
         let is_reworded = |step: &&Step| reworded.clone().any(|note| note.step == step.id);
-        let steps = self.material.lesson.steps.iter().filter(is_reworded);
+        let steps = self.lesson.steps.iter().filter(is_reworded);
         let with_one_word_button = steps.filter(|step| is_one_word(&step.action.label));
         let unannounced = with_one_word_button
             .map(|step| &step.id)

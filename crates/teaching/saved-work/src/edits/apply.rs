@@ -20,7 +20,7 @@ use faultline_systems::text::shortened;
 
 use crate::edits::field::{Field, Place};
 use crate::edits::file::Edits;
-use crate::edits::original::{Material, Original};
+use crate::edits::original::Original;
 use crate::edits::problem::{Problem, Reporter, Severity};
 pub(crate) use route::CONTINUE;
 pub(crate) use steps::CLOSING;
@@ -30,8 +30,8 @@ pub(crate) use texts::read_label;
 /// A lesson with its edits applied.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Edited {
-    /// The lesson, and what belongs to it.
-    pub material: Material,
+    /// The lesson with the edits.
+    pub lesson: Lesson,
     /// The language of the changed texts; empty if it is not given.
     pub lang: String,
     /// The steps that have been changed or added.
@@ -68,47 +68,41 @@ impl Edited {
 impl Original {
     /// The lesson with these edits.
     pub fn apply(&self, edits: &Edits) -> Edited {
-        if edits.story.is_some() && !self.material.lesson.steps.is_empty() {
+        if edits.story.is_some() && !self.lesson.steps.is_empty() {
             return self.for_story().apply(edits);
         }
         let mut problems = Vec::new();
         self.check_against_original(edits, &mut problems);
         self.check_labels(edits, &mut problems);
-        let mut material = self.material.clone();
-        let lang = self.reword_lesson(edits, &mut material.lesson, &mut problems);
-        let (notes, unanswered, main_steps) =
-            steps::apply(self, edits, &mut material, &mut problems);
-        let main_questions = material.lesson.main_part.map(|part| part.questions);
-        let main_questions = questions::apply(
-            edits,
-            &mut material.lesson.questions,
-            main_questions,
-            &mut problems,
-        );
-        material.lesson.main_part = main_steps.map(|steps| MainPart {
+        let mut lesson = self.lesson.clone();
+        let lang = self.reword_lesson(edits, &mut lesson, &mut problems);
+        let (notes, unanswered, main_steps) = steps::apply(self, edits, &mut lesson, &mut problems);
+        let main_questions = lesson.main_part.map(|part| part.questions);
+        let main_questions =
+            questions::apply(edits, &mut lesson.questions, main_questions, &mut problems);
+        lesson.main_part = main_steps.map(|steps| MainPart {
             steps,
             questions: main_questions,
         });
-        let lesson = &material.lesson;
         let is_kept = |id: &str| lesson.steps.iter().any(|step| step.id == id);
         let mut goals = lesson.goals.to_vec();
         goals.retain(|goal| goal.is_challenge() || is_kept(&goal.id));
-        labels::reword_goals(edits, lesson, &mut goals, &mut problems);
-        material.lesson.set_goals(goals);
-        labels::reword_suites(edits, &mut material.lesson, &mut problems);
-        let original_lesson = &self.material.lesson;
-        if let Some(incident) = &mut material.incident {
+        labels::reword_goals(edits, &lesson, &mut goals, &mut problems);
+        lesson.set_goals(goals);
+        labels::reword_suites(edits, &mut lesson, &mut problems);
+        let original_lesson = &self.lesson;
+        if let Some(incident) = &mut lesson.incident {
             labels::reword_incident(
                 edits,
                 original_lesson,
-                &material.lesson.goals,
-                incident,
+                &lesson.goals,
+                Arc::make_mut(incident),
                 &mut problems,
             );
         }
-        add_to_notes(&mut material.lesson, &notes);
+        add_to_notes(&mut lesson, &notes);
         Edited {
-            material,
+            lesson,
             lang,
             notes,
             unanswered,
@@ -119,7 +113,7 @@ impl Original {
 
     /// Only the parts of a lesson that a story keeps: its system, controls, programs and terms.
     pub(crate) fn for_story(&self) -> Self {
-        let source = &self.material.lesson;
+        let source = &self.lesson;
         let lesson = Lesson {
             title: String::new(),
             subtitle: String::new(),
@@ -134,10 +128,7 @@ impl Original {
             ..source.entry()
         };
         let mut original = self.clone();
-        original.material = Material {
-            lesson,
-            ..Material::default()
-        };
+        original.lesson = lesson;
         original
     }
 
@@ -172,7 +163,7 @@ impl Original {
                 // Only the editor writes a fingerprint, so an entry without one is probably a
                 // mistake in a hand-written file.
                 (false, false) => {
-                    let lesson = &self.material.lesson;
+                    let lesson = &self.lesson;
                     let ids: Vec<&str> = match place {
                         Place::Step(_) => lesson.steps.iter().map(|step| &*step.id).collect(),
                         Place::Question(_) => lesson

@@ -82,14 +82,14 @@ impl Editor {
     pub fn fields(&self) -> Vec<Field> {
         let id = self.selected.id().unwrap_or_default();
         let is_step = matches!(self.selected, Place::Step(_));
-        let is_goal = self.original.material.lesson.goal(id).is_some();
+        let is_goal = self.original.lesson.goal(id).is_some();
         let is_exercise = self
             .original
-            .material
+            .lesson
             .step(id)
             .is_some_and(|step| step.by_code);
         let asks = !self.options().0.is_empty();
-        let is_last = (self.edited.material.lesson.steps.last()).is_some_and(|step| step.id == id);
+        let is_last = (self.edited.lesson.steps.last()).is_some_and(|step| step.id == id);
         let is_orphan = !self.original.has(&self.selected) && !self.is_added();
         let is_offered = |field: Field| match field {
             _ if is_orphan => false,
@@ -130,8 +130,8 @@ impl Editor {
         }
         let mut edits = self.edits.clone();
         edits.entry_mut(place).button = None;
-        let material = self.original.apply(&edits).material;
-        let step = place.id().and_then(|id| material.step(id));
+        let lesson = self.original.apply(&edits).lesson;
+        let step = place.id().and_then(|id| lesson.step(id));
         step.map_or_else(
             || self.original.text(place, field),
             |step| step.action.label.clone(),
@@ -168,7 +168,7 @@ impl Editor {
         let Place::Step(id) = &self.selected else {
             return None;
         };
-        let say = &self.edited.material.step(id)?.say;
+        let say = &self.edited.lesson.step(id)?.say;
         let question = sentences::plain_question(say);
         let letters = |text: &str| text.chars().filter(|sign| sign.is_alphanumeric()).count();
         let is_whole = letters(&question) >= letters(&plain(say));

@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 
 use faultline_lesson::glossary::LINK_PREFIX;
 use faultline_lesson::goals::Goal;
-use faultline_lesson::incident::Incident;
 use faultline_lesson::outline::GoalOutline;
 use faultline_lesson::question::Question;
-use faultline_lesson::{Block, Inline, Lesson, Step, plain};
+use faultline_lesson::{Block, Inline, Lesson, plain};
 use faultline_sim::Fingerprint;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::capitalised;
@@ -16,19 +15,10 @@ use crate::edits::field::{Field, Place};
 use crate::edits::labels::{Label, Rewording};
 use crate::edits::markdown;
 
-/// A lesson with all that belongs to it and can be changed.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Material {
-    /// Its steps, goals, prose and closing questions.
-    pub lesson: Lesson,
-    /// Its monitoring and post-mortem, if it is an incident.
-    pub incident: Option<Incident>,
-}
-
 /// A lesson as it was before any edits.
 #[derive(Clone)]
 pub struct Original {
-    pub(crate) material: Material,
+    pub(crate) lesson: Lesson,
     pub(crate) system: &'static SystemInfo,
     /// The lessons that a text may link to.
     pub(crate) slugs: Vec<String>,
@@ -38,8 +28,8 @@ pub struct Original {
 
 impl Original {
     /// A lesson with its system, in a course that has lessons with these slugs.
-    pub fn new(material: Material, system: &'static SystemInfo, mut slugs: Vec<String>) -> Self {
-        let term_links = material.lesson.terms.iter();
+    pub fn new(lesson: Lesson, system: &'static SystemInfo, mut slugs: Vec<String>) -> Self {
+        let term_links = lesson.terms.iter();
         let term_links = term_links.map(|term| {
             (
                 term.name.to_lowercase(),
@@ -47,7 +37,7 @@ impl Original {
             )
         });
         let mut terms: BTreeMap<_, _> = term_links.collect();
-        material.lesson.clone().edit_text(&mut |text| {
+        lesson.clone().edit_text(&mut |text| {
             for inline in text {
                 match inline {
                     Inline::Link { to, text } if to.starts_with(LINK_PREFIX) => {
@@ -59,16 +49,16 @@ impl Original {
             }
         });
         Self {
-            material,
+            lesson,
             system,
             slugs,
             terms,
         }
     }
 
-    /// The lesson, and what belongs to it.
-    pub fn material(&self) -> &Material {
-        &self.material
+    /// The lesson itself.
+    pub fn lesson(&self) -> &Lesson {
+        &self.lesson
     }
 
     /// The link to the term that some emphasised words name.
@@ -79,24 +69,23 @@ impl Original {
     }
 
     pub(crate) fn has(&self, place: &Place) -> bool {
-        let material = &self.material;
+        let lesson = &self.lesson;
         match place {
             Place::About | Place::Recap => true,
-            Place::Step(id) => material.step(id).is_some(),
-            Place::Challenge(id) => material.lesson.goal(id).is_some_and(Goal::is_challenge),
-            Place::Question(id) => material.question(id).is_some(),
+            Place::Step(id) => lesson.step(id).is_some(),
+            Place::Challenge(id) => lesson.goal(id).is_some_and(Goal::is_challenge),
+            Place::Question(id) => self.question(id).is_some(),
         }
     }
 
     /// A text in the form in which it is edited; empty if the lesson has none there.
     pub(crate) fn text(&self, place: &Place, field: Field) -> String {
-        self.material
-            .text(place, field, &markdown::inlines, &markdown::blocks)
+        self.text_with(place, field, &markdown::inlines, &markdown::blocks)
     }
 
     /// The labels at a place, each once.
     pub(crate) fn labels(&self, place: &Place) -> Vec<Label> {
-        let material = &self.material;
+        let lesson = &self.lesson;
         let id = place.id().unwrap_or_default();
         let mut labels: Vec<Label> = Vec::new();
         let mut collect_label = |label: Label| {
@@ -106,17 +95,17 @@ impl Original {
             None
         };
         let mut visitor = Rewording::with(&mut collect_label);
-        if let Some(goal) = material.lesson.goal(id) {
+        if let Some(goal) = lesson.goal(id) {
             visitor.goal(&mut goal.clone());
         }
-        if let Some(mut suite) = material.lesson.suite(id) {
+        if let Some(mut suite) = lesson.suite(id) {
             visitor.suite(&mut suite);
         }
-        if let Some(incident) = &material.incident {
+        if let Some(incident) = lesson.incident.as_deref() {
             if incident.diagnosis == id {
                 visitor.console(&mut incident.clone());
             }
-            if (material.lesson.steps.last()).is_some_and(|last| last.id == id) {
+            if (lesson.steps.last()).is_some_and(|last| last.id == id) {
                 visitor.post_mortem(&mut incident.clone());
             }
         }
@@ -125,10 +114,10 @@ impl Original {
 
     /// A question's options, and the index of the right one.
     pub(crate) fn options(&self, place: &Place) -> (Vec<String>, Option<usize>) {
-        let material = &self.material;
+        let lesson = &self.lesson;
         let found = match place {
-            Place::Step(id) => material.step(id).map(|step| (&step.options, step.answer)),
-            Place::Question(id) => material
+            Place::Step(id) => lesson.step(id).map(|step| (&step.options, step.answer)),
+            Place::Question(id) => self
                 .question(id)
                 .map(|question| (&question.options, question.answer)),
             _ => None,
@@ -150,18 +139,12 @@ impl Original {
             .iter()
             .filter(|field| !ignored.contains(field))
         {
-            hash.text(&self.material.text(place, *field, &plain, &plain_blocks));
+            hash.text(&self.text_with(place, *field, &plain, &plain_blocks));
         }
         let (mut options, _) = self.options(place);
         options.sort();
         options.iter().for_each(|option| hash.text(option));
         format!("{:08x}", hash.value() as u32)
-    }
-}
-
-impl Material {
-    pub(crate) fn step(&self, id: &str) -> Option<&Step> {
-        self.lesson.steps.iter().find(|step| step.id == id)
     }
 
     fn question(&self, id: &str) -> Option<&Question> {
@@ -171,7 +154,7 @@ impl Material {
             .find(|question| question.id == id)
     }
 
-    fn text(
+    fn text_with(
         &self,
         place: &Place,
         field: Field,
@@ -180,7 +163,7 @@ impl Material {
     ) -> String {
         let lesson = &self.lesson;
         let id = place.id().unwrap_or_default();
-        let step = self.step(id);
+        let step = lesson.step(id);
         let goal = lesson.goal(id);
         let question = self.question(id);
         let text = match (place, field) {

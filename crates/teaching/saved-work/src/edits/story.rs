@@ -17,7 +17,7 @@ use crate::edits::original::Original;
 impl Original {
     /// A story on this lesson or playground that has no steps yet.
     pub fn new_story(&self) -> Edits {
-        let mut edits = Edits::of(&self.material.lesson.slug);
+        let mut edits = Edits::of(&self.lesson.slug);
         edits.story = Some(StoryOf {
             system: self.system.name.to_owned(),
         });
@@ -34,7 +34,7 @@ impl Original {
                 heading: non_empty(story.title.clone()),
                 narration: non_empty(escaped(&step.say)),
                 why: non_empty(paragraph(&escaped(step.note.trim()))),
-                run: Some(Moment::of(&run, &self.material.lesson.opening.code)),
+                run: Some(Moment::of(&run, &self.lesson.opening.code)),
                 ..Entry::default()
             };
             if !step.options.is_empty() {
@@ -130,7 +130,7 @@ fn escaped_for_file(wording: StepWording) -> StepWording {
 impl Edited {
     /// The texts that [`Self::to_story`] leaves out or flattens.
     pub fn wording(&self) -> Wording {
-        let lesson = &self.material.lesson;
+        let lesson = &self.lesson;
         let steps = lesson
             .steps
             .iter()
@@ -149,12 +149,9 @@ impl Edited {
         let has_parts = |step: &Step| plain(&step.say).contains(PART_BREAK);
         let parts = [
             (!self.lang.is_empty(), "the story's language"),
+            (!self.lesson.questions.is_empty(), "the closing questions"),
             (
-                !self.material.lesson.questions.is_empty(),
-                "the closing questions",
-            ),
-            (
-                self.material.lesson.steps.iter().any(has_parts),
+                self.lesson.steps.iter().any(has_parts),
                 "the blank lines that choose the phones' question",
             ),
         ];
@@ -165,7 +162,7 @@ impl Edited {
     /// The narration, questions and runs as a `Story` in the earlier form, which can become a
     /// lesson folder.
     pub fn to_story(&self) -> Story {
-        let lesson = &self.material.lesson;
+        let lesson = &self.lesson;
         let steps = lesson.steps.iter().enumerate();
         let steps = steps.filter(|(_, step)| !step.id.starts_with(CLOSING));
         let steps = steps.map(|(index, step)| {

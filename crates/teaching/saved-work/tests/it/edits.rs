@@ -40,8 +40,7 @@ fn compat_file(file: &str) -> String {
 
 fn original(slug: &str) -> &'static Original {
     let mut all = ORIGINALS.iter();
-    all.find(|original| original.material().lesson.slug == slug)
-        .unwrap()
+    all.find(|original| original.lesson().slug == slug).unwrap()
 }
 
 /// An editor on an unchanged copy, with a step's form open.

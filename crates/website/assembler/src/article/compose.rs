@@ -1,7 +1,7 @@
 //! Composes an article's parts (sections, paragraphs, figures and tasks) from a lesson's steps.
 //! Nothing is simulated here.
 
-use faultline_compiler::{briefs_about, incident_of, incidents_about, is_withheld, sweeps_of};
+use faultline_compiler::{briefs_about, incidents_about, is_withheld, sweeps_of};
 use faultline_experiments::sweeps::StepSweep;
 use faultline_lesson::goals::{Goal, Kind};
 use faultline_lesson::parser::Files;
@@ -131,7 +131,7 @@ impl Composer<'_> {
     fn compose(&mut self) {
         let lesson = self.lesson;
         self.prose(&lesson.intro);
-        let incident = incident_of(self.files, lesson);
+        let incident = lesson.incident.as_deref();
         if incident.is_some() {
             self.paragraph(SPOILER_WARNING);
         }

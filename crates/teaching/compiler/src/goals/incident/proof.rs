@@ -30,15 +30,14 @@ pub fn prove(
     let Some((source, file)) = super::parse(files, &lesson.slug, diagnostics) else {
         return;
     };
-    let (Ok(incident), Ok([diagnosis, response, redesign])) = (
-        reader::read(files, &file, lesson),
-        reader::acts(&lesson.goals),
-    ) else {
+    let (Some(incident), Ok([diagnosis, response, redesign])) =
+        (lesson.incident.as_deref(), reader::acts(&lesson.goals))
+    else {
         return;
     };
     let mut proof = Proof {
         file: &file,
-        incident: &incident,
+        incident,
         lesson,
         problems: Vec::new(),
     };
@@ -48,11 +47,11 @@ pub fn prove(
         proof.check_diagnosis(&attempt);
     }
     if let Ok(mut attempt) = open(response) {
-        let mut audit = Audit::new(&file, &incident);
+        let mut audit = Audit::new(&file, incident);
         audit.watch(attempt.session());
         proof.check_remedy(&mut attempt, response);
         audit.watch(attempt.session());
-        if let Some(session) = run_with_every_action(course, &incident, response, engine) {
+        if let Some(session) = run_with_every_action(course, incident, response, engine) {
             audit.watch(&session);
         }
         proof.problems.extend(audit.problems());

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_compiler::{as_shown, incident_of};
+use faultline_compiler::as_shown;
 use faultline_lesson::suite::Feedback;
 use faultline_lesson::{Course, Lesson, Readings, plain};
 use faultline_page::activity::Activity;
@@ -24,7 +24,7 @@ use faultline_page::vote::Lecture;
 use faultline_page::{Control, Effect, Environment, LessonState, Message, Notice, Timer, clock};
 use faultline_run::SavedRun;
 use faultline_saved_work::bookmarks;
-use faultline_saved_work::edits::{Edits, Material, Original};
+use faultline_saved_work::edits::{Edits, Original};
 use faultline_session::sharing::Address;
 use faultline_session::{Session, playground};
 use faultline_view::Selection;
@@ -118,8 +118,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
 pub fn original(slug: &str) -> Original {
     let lesson = as_shown(&FILES, COURSE.lesson(slug).unwrap());
     let system = faultline_systems::find(&lesson.opening.system).unwrap();
-    let incident = incident_of(&FILES, &lesson);
-    Original::new(Material { lesson, incident }, system, Vec::new())
+    Original::new(lesson, system, Vec::new())
 }
 
 /// The copy that a link with these edits opens.
@@ -295,7 +294,7 @@ impl Tab {
         if *effect == Effect::LoadBriefs {
             return Box::new(LessonBriefs::new(goals, self.device.clone()));
         }
-        let incident = incident_of(&FILES, lesson).unwrap();
+        let incident = lesson.incident.as_deref().unwrap().clone();
         let recorder = Box::new(InstantRecorder::default());
         Box::new(IncidentConsole::new(
             &lesson.slug,

@@ -13,13 +13,6 @@ use crate::edits::field::{Field, Place};
 use crate::edits::file::Edits;
 use crate::edits::problem::{Problem, Severity};
 
-impl Edits {
-    /// Applies the changes to the incident of the `original` lesson, given the edited goals.
-    pub fn reword_incident(&self, original: &Lesson, goals: &[Goal], incident: &mut Incident) {
-        reword_incident(self, original, goals, incident, &mut Vec::new());
-    }
-}
-
 pub(super) fn reword_goals(
     edits: &Edits,
     lesson: &Lesson,

@@ -12,7 +12,7 @@ use super::route::{CONTINUE, OriginalStep, Route};
 use super::texts::Texts;
 use crate::edits::field::{Field, Place};
 use crate::edits::file::{Edits, Entry};
-use crate::edits::original::{Material, Original};
+use crate::edits::original::Original;
 use crate::edits::problem::{Problem, Reporter, Severity};
 
 /// The id prefix of a step that is inserted after a last question or task, to show its outcome.
@@ -50,21 +50,21 @@ struct Builder<'a> {
 pub(super) fn apply(
     original: &Original,
     edits: &Edits,
-    material: &mut Material,
+    lesson: &mut Lesson,
     problems: &mut Vec<Problem>,
 ) -> (Vec<StepNote>, Vec<String>, Option<usize>) {
     let skipped = skipped(original, edits, problems);
     let mut builder = Builder {
         original,
         edits,
-        moments: moments(&original.material.lesson, &skipped),
+        moments: moments(&original.lesson, &skipped),
         copy_steps: Vec::new(),
         unrevealed: Vec::new(),
         notes: Vec::new(),
         unanswered: Vec::new(),
         problems,
     };
-    let first_deeper_step = original.material.lesson.main_part.map(|part| part.steps);
+    let first_deeper_step = original.lesson.main_part.map(|part| part.steps);
     let first_deeper_step =
         first_deeper_step.and_then(|first| (first..skipped.len()).find(|index| !skipped[*index]));
     let mut main_steps = None;
@@ -80,14 +80,14 @@ pub(super) fn apply(
             None => builder.close(index, "last"),
         }
     }
-    let (notes, unanswered) = builder.finish(&mut material.lesson);
+    let (notes, unanswered) = builder.finish(lesson);
     (notes, unanswered, main_steps)
 }
 
 /// For each original step, whether it is left out. A skip that would leave the lesson empty, or
 /// make it begin with a chart, is refused and reported.
 fn skipped(original: &Original, edits: &Edits, problems: &mut Vec<Problem>) -> Vec<bool> {
-    let lesson = &original.material.lesson;
+    let lesson = &original.lesson;
     let place = |index: usize| Place::Step(lesson.steps[index].id.clone());
     let is_marked = |index| edits.entry(&place(index)).is_some_and(|entry| entry.skip);
     let mut skipped: Vec<_> = (0..lesson.steps.len()).map(is_marked).collect();
@@ -137,7 +137,7 @@ fn moments(lesson: &Lesson, skipped: &[bool]) -> Vec<Run> {
 
 impl Builder<'_> {
     fn steps(&self) -> &[Step] {
-        &self.original.material.lesson.steps
+        &self.original.lesson.steps
     }
 
     fn report(&mut self, id: &str, severity: Severity, message: impl Into<String>) {
@@ -156,9 +156,8 @@ impl Builder<'_> {
     }
 
     fn skip(&mut self, index: usize) {
-        let material = &self.original.material;
-        let lesson = &material.lesson;
-        let step = &material.lesson.steps[index];
+        let lesson = &self.original.lesson;
+        let step = &lesson.steps[index];
         self.unrevealed.extend(step.staging.reveal.iter().cloned());
         // An exercise's button runs the learner's program, and cannot be redirected to a later
         // step's run. If the skipped step follows an exercise, add a plain step to show the result.
@@ -173,7 +172,7 @@ impl Builder<'_> {
                 plain sentence in place of this step.";
             self.report(&step.id, Severity::Warning, message);
         }
-        if (material.lesson.goal(&step.id)).is_some_and(|goal| goal.kind() == Kind::Design) {
+        if (lesson.goal(&step.id)).is_some_and(|goal| goal.kind() == Kind::Design) {
             let message = "The steps that follow describe an answer to this brief, so you may want \
                 to reword them. On a site without solutions, they are blank.";
             self.report(&step.id, Severity::Warning, message);
@@ -190,7 +189,7 @@ impl Builder<'_> {
         let original = self.original;
         let edits = self.edits;
         for entry in &edits.steps {
-            let is_new = entry.added && original.material.step(&entry.id).is_none();
+            let is_new = entry.added && original.lesson.step(&entry.id).is_none();
             if is_new && original.slot_after(entry.after.as_deref()) == index {
                 self.add(entry, index);
             }
@@ -198,11 +197,11 @@ impl Builder<'_> {
     }
 
     fn add(&mut self, entry: &Entry, index: usize) {
-        let material = &self.original.material;
+        let lesson = &self.original.lesson;
         if entry
             .after
             .as_ref()
-            .is_some_and(|id| material.step(id).is_none())
+            .is_some_and(|id| lesson.step(id).is_none())
         {
             let message =
                 "The lesson no longer has the step that this one followed, so it now comes last.";
@@ -285,7 +284,7 @@ impl Builder<'_> {
     fn push(&mut self, mut copy_step: CopyStep) {
         let original = self.original;
         let step = &mut copy_step.step;
-        let is_task = step.by_code || original.material.lesson.goal(&step.id).is_some();
+        let is_task = step.by_code || original.lesson.goal(&step.id).is_some();
         let place = Place::Step(step.id.clone());
         let entry = self.edits.entry(&place);
         let mut texts = Texts::at(self.edits, place, self.problems);
@@ -316,7 +315,7 @@ impl Builder<'_> {
         texts.blocks(original, Field::Why, &mut step.why);
         let mut notes = Vec::new();
         texts.blocks(original, Field::Notes, &mut notes);
-        let original_answer = original.material.step(&step.id).and_then(Step::right);
+        let original_answer = original.lesson.step(&step.id).and_then(Step::right);
         self.notes.extend(entry.map(|entry| StepNote {
             step: step.id.clone(),
             adds_question: original_answer.is_none() && !step.options.is_empty(),
@@ -334,7 +333,7 @@ impl Builder<'_> {
         let needs_outcome = |CopyStep { step, .. }: &CopyStep| {
             step.by_code
                 || !step.options.is_empty()
-                || self.original.material.lesson.goal(&step.id).is_some()
+                || self.original.lesson.goal(&step.id).is_some()
         };
         if last.is_some_and(|last| !needs_outcome(last)) {
             return;
@@ -523,7 +522,7 @@ impl Builder<'_> {
         };
         Route {
             system: self.original.system,
-            speed: self.original.material.lesson.speed,
+            speed: self.original.lesson.speed,
             from: &from.moment,
             to: &to.moment,
             from_step: from.original_index.map(original_step),
@@ -539,7 +538,7 @@ impl Builder<'_> {
 impl Original {
     /// For a step added after the step `id`, the index of the original step that it precedes.
     pub(crate) fn slot_after(&self, id: Option<&str>) -> usize {
-        let steps = &self.material.lesson.steps;
+        let steps = &self.lesson.steps;
         let index = |id| steps.iter().position(|step| step.id == id);
         id.map_or(0, |id| index(id).map_or(steps.len(), |index| index + 1))
     }

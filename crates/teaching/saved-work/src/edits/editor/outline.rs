@@ -31,11 +31,11 @@ pub struct Row {
 impl Editor {
     /// Every step in order, whether it is the original's, skipped or added.
     pub(super) fn steps(&self) -> Vec<Place> {
-        let original_steps = &self.original.material.lesson.steps;
+        let original_steps = &self.original.lesson.steps;
         let mut ids = Vec::new();
         for index in 0..=original_steps.len() {
             let added = self.edits.steps.iter().filter(|entry| {
-                let is_new = entry.added && self.original.material.step(&entry.id).is_none();
+                let is_new = entry.added && self.original.lesson.step(&entry.id).is_none();
                 is_new && self.original.slot_after(entry.after.as_deref()) == index
             });
             ids.extend(added.map(|entry| &entry.id));
@@ -46,20 +46,14 @@ impl Editor {
 
     /// The whole list.
     pub fn rows(&self) -> Vec<Row> {
-        let original = &self.original.material;
-        let challenges = original
-            .lesson
-            .goals
-            .iter()
-            .filter(|goal| goal.is_challenge());
+        let original = &self.original.lesson;
+        let challenges = original.goals.iter().filter(|goal| goal.is_challenge());
         let mut questions: Vec<_> = original
-            .lesson
             .questions
             .iter()
             .map(|question| &question.id)
             .collect();
         let main = original
-            .lesson
             .main_part
             .map_or(questions.len(), |part| part.questions);
         let added = self.edits.questions.iter().filter(|entry| entry.added);
@@ -81,9 +75,9 @@ impl Editor {
     }
 
     fn row(&self, place: Place, is_orphan: bool) -> Row {
-        let material = &self.edited.material;
+        let lesson = &self.edited.lesson;
         let id = place.id().unwrap_or_default();
-        let index = material.lesson.steps.iter().position(|step| step.id == id);
+        let index = lesson.steps.iter().position(|step| step.id == id);
         let index = index.filter(|_| matches!(place, Place::Step(_)));
         let entry = self.edits.entry(&place);
         let text = |field, blank: &str| {
@@ -95,7 +89,7 @@ impl Editor {
                 text
             }
         };
-        let is_exercise = (self.original.material.step(id)).is_some_and(|step| step.by_code);
+        let is_exercise = (self.original.lesson.step(id)).is_some_and(|step| step.by_code);
         let title = match place {
             Place::About => "Title and introduction".to_owned(),
             Place::Step(_) if is_exercise => format!("Exercise: {}", text(Field::Heading, "")),
@@ -110,8 +104,7 @@ impl Editor {
             title,
             is_changed: entry.is_some(),
             is_left_out: index.is_none() && entry.is_some_and(|entry| entry.skip),
-            goes_deeper: index.is_some()
-                && index == material.lesson.main_part.map(|part| part.steps),
+            goes_deeper: index.is_some() && index == lesson.main_part.map(|part| part.steps),
             is_orphan,
             needs_attention: problems
                 .any(|problem| problem.place == place && problem.severity != Severity::Warning),
@@ -121,26 +114,26 @@ impl Editor {
 
     /// The step that a preview shows for the open form, which for a skipped step is the next one.
     pub fn previewed_step(&self) -> &Step {
-        let edited_steps = &self.edited.material.lesson.steps;
+        let edited_steps = &self.edited.lesson.steps;
         let is_step = matches!(self.selected, Place::Step(_));
         let steps = self.steps().into_iter();
         let mut from_selected = steps.skip_while(|place| is_step && *place != self.selected);
-        let next = from_selected.find_map(|place| self.edited.material.step(place.id()?));
+        let next = from_selected.find_map(|place| self.edited.lesson.step(place.id()?));
         next.unwrap_or(&edited_steps[edited_steps.len() - 1])
     }
 
     /// The step at which a presentation resumes, with its number; none if it is the first. The
     /// closing questions, challenges and recap are reached from the end of the main part.
     pub fn resumed_step(&self) -> Option<(usize, &Step)> {
-        let material = &self.edited.material;
-        let steps = &material.lesson.steps;
+        let lesson = &self.edited.lesson;
+        let steps = &lesson.steps;
         let number = match self.selected {
             Place::About => 1,
             Place::Step(_) => {
                 let id = &self.previewed_step().id;
                 1 + steps.iter().position(|step| step.id == *id)?
             }
-            _ => material.lesson.main_steps(),
+            _ => lesson.main_steps(),
         };
         (number > 1).then(|| (number, &steps[number - 1]))
     }
@@ -159,7 +152,7 @@ impl Editor {
         let step = self
             .selected
             .id()
-            .and_then(|id| self.original.material.step(id));
+            .and_then(|id| self.original.lesson.step(id));
         step.map(Step::marks).unwrap_or_default()
     }
 }

@@ -39,7 +39,7 @@ impl Editor {
         if !self.can_add() {
             return;
         }
-        let material = &self.original.material;
+        let lesson = &self.original.lesson;
         let mut steps = self.steps();
         let open = steps.iter().position(|place| *place == self.selected);
         let mut index = open.map_or(steps.len(), |index| index + 1);
@@ -49,16 +49,15 @@ impl Editor {
                 .and_then(Place::id)
                 .unwrap_or_default()
         };
-        let is_exercise = |id| material.step(id).is_some_and(|step| step.by_code);
+        let is_exercise = |id| lesson.step(id).is_some_and(|step| step.by_code);
         // The outcome of a question or a task has to come next, or it would not be seen.
         let needs_outcome_next = |id| {
             let asks = self
                 .edited
-                .material
+                .lesson
                 .step(id)
                 .is_some_and(|step| !step.options.is_empty());
-            material.step(id).is_some()
-                && (asks || is_exercise(id) || material.lesson.goal(id).is_some())
+            lesson.step(id).is_some() && (asks || is_exercise(id) || lesson.goal(id).is_some())
         };
         let capture =
             capture.filter(|capture| !(capture.is_untouched && needs_outcome_next(before(index))));
@@ -96,11 +95,7 @@ impl Editor {
     /// The program that an added step runs unless it has one of its own.
     fn default_program(&self, entry: &Entry) -> String {
         let slot = self.original.slot_after(entry.after.as_deref());
-        self.original
-            .material
-            .lesson
-            .moment(slot.saturating_sub(1))
-            .code
+        self.original.lesson.moment(slot.saturating_sub(1)).code
     }
 
     /// Whether the open step was added, and could come one earlier or later.

@@ -98,7 +98,7 @@ fn a_presentation_resumes_at_the_open_step_or_after_a_skipped_one() {
             .resumed_step()
             .map(|(number, step)| (number, step.id.clone()))
     };
-    let steps = ids(&original("09-bully").material().lesson);
+    let steps = ids(original("09-bully").lesson());
     assert_eq!(resumed(&editor_at("09-bully", steps[0])), None);
     let mut editor = editor_at("09-bully", steps[2]);
     assert_eq!(resumed(&editor), Some((3, steps[2].to_owned())));
@@ -121,19 +121,16 @@ fn a_story_has_only_its_own_steps_and_keeps_their_view() {
         "This cannot be empty.\nAdd at least one step."
     );
     editor.set_text(Field::Title, "Mine".to_owned());
-    let moment = capture(original.material().lesson.moment(1), true);
+    let moment = capture(original.lesson().moment(1), true);
     editor.add_step(Some(&moment), 1);
     editor.set_text(Field::Heading, "One".to_owned());
     editor.set_text(Field::Narration, "Look.".to_owned());
     assert_eq!(messages(editor.edited()), "");
-    let material = &editor.edited().material;
-    assert!(material.lesson.goals.is_empty() && material.lesson.questions.is_empty());
-    assert_eq!(ids(&material.lesson).len(), 1);
+    let lesson = &editor.edited().lesson;
+    assert!(lesson.goals.is_empty() && lesson.questions.is_empty());
+    assert_eq!(ids(lesson).len(), 1);
     assert_eq!(
-        (
-            material.lesson.steps[0].staging.view,
-            material.lesson.opening.at
-        ),
+        (lesson.steps[0].staging.view, lesson.opening.at),
         (moment.view, moment.run.at)
     );
 }

@@ -61,13 +61,13 @@ fn label_with(editor: &Editor, words: &str) -> String {
 #[test]
 fn every_lesson_can_have_all_of_its_labels_reworded_in_one_link() {
     for original in ORIGINALS.iter() {
-        let before = original.material();
-        let slug = &original.material().lesson.slug;
+        let before = original.lesson();
+        let slug = &original.lesson().slug;
         let editor = with_marked_labels(Editor::new(original, Edits::of(slug)));
         assert_eq!(messages(editor.edited()), "", "{slug}");
         assert!(editor.edits().to_link().is_ok(), "{slug}");
-        let after = &editor.edited().material;
-        for (new, old) in after.lesson.goals.iter().zip(before.lesson.goals.iter()) {
+        let after = &editor.edited().lesson;
+        for (new, old) in after.goals.iter().zip(before.goals.iter()) {
             for verdict in &shown_verdicts(new) {
                 let is_bare = |part: &Expr| !matches!(part, Expr::Literal(Value::Text(words)) if words.len() > 9);
                 let is_marked = format!("{verdict:?}").contains(MARK);
@@ -89,8 +89,8 @@ fn every_lesson_can_have_all_of_its_labels_reworded_in_one_link() {
                 );
             }
         }
-        for step in after.lesson.steps.iter().filter(|step| step.by_code) {
-            let suite = after.lesson.suite(&step.id).unwrap();
+        for step in after.steps.iter().filter(|step| step.by_code) {
+            let suite = after.suite(&step.id).unwrap();
             assert!(suite.goal.starts_with(MARK), "{slug}");
             assert!(suite.scenarios[0].name.starts_with(MARK), "{slug}");
         }
@@ -115,7 +115,7 @@ fn a_goals_card_is_reworded_label_by_label() {
     let unedited = editor.labels().remove(0).original;
     assert_eq!(unedited, "Bob never misses a successful write");
     editor.set_label(unedited.clone(), "Bob verpasst nichts".to_owned());
-    let goals = format!("{:?}", editor.edited().material.lesson.goals);
+    let goals = format!("{:?}", editor.edited().lesson.goals);
     assert!(goals.contains("says: \"Bob verpasst nichts\""));
     let text = editor.edits().to_text();
     assert_eq!(Edits::from_text(&text).as_ref(), Ok(editor.edits()));
@@ -131,7 +131,7 @@ fn a_goals_card_is_reworded_label_by_label() {
 #[test]
 fn a_verdict_keeps_its_figures_wherever_their_placeholders_go() {
     let mut editor = editor_at("94-api-errors", "redesign");
-    let verdict = |editor: &Editor| editor.edited().material.lesson.goals[2].lost[0].1.clone();
+    let verdict = |editor: &Editor| editor.edited().lesson.goals[2].lost[0].1.clone();
     let unedited = label_with(&editor, "K1 forced");
     let terms = verdict(&editor)[1].clone();
     assert!(unedited.starts_with("K1 forced the store through {1} terms."));
@@ -146,7 +146,7 @@ fn a_verdict_keeps_its_figures_wherever_their_placeholders_go() {
         );
         assert_eq!(
             verdict(&editor),
-            original("94-api-errors").material().lesson.goals[2].lost[0].1
+            original("94-api-errors").lesson().goals[2].lost[0].1
         );
     }
 }
@@ -163,7 +163,7 @@ fn a_phrase_that_the_run_chooses_is_a_label_of_its_own() {
         ", but Near is out".to_owned(),
         ", aber Near fehlt".to_owned(),
     );
-    let status = &editor.edited().material.incident.as_ref().unwrap().status;
+    let status = &editor.edited().lesson.incident.as_ref().unwrap().status;
     assert!(format!("{status:?}").contains(", aber Near fehlt"));
 }
 
@@ -171,9 +171,9 @@ fn a_phrase_that_the_run_chooses_is_a_label_of_its_own() {
 fn a_reworded_noun_gets_a_plural_of_its_own() {
     let mut marked_forms = Vec::new();
     for original in ORIGINALS.iter() {
-        let slug = &original.material().lesson.slug;
+        let slug = &original.lesson().slug;
         let editor = with_marked_labels(Editor::new(original, Edits::of(slug)));
-        let goals = &editor.edited().material.lesson.goals;
+        let goals = &editor.edited().lesson.goals;
         for part in goals.iter().flat_map(shown_verdicts).flatten() {
             if let Expr::Call(Function::Plural, arguments) = part {
                 marked_forms.push(format!("{:?}", &arguments[1..]).matches(MARK).count());
@@ -186,14 +186,14 @@ fn a_reworded_noun_gets_a_plural_of_its_own() {
 #[test]
 fn two_tests_cannot_have_the_same_name() {
     let suite = |lesson: &faultline_lesson::Lesson| lesson.suite("joined").unwrap();
-    let unedited = suite(&original("34-cut-cable").material().lesson);
+    let unedited = suite(original("34-cut-cable").lesson());
     let mut editor = editor_at("34-cut-cable", "joined");
     editor.set_label(
         unedited.scenarios[0].name.clone(),
         unedited.scenarios[1].name.clone(),
     );
     assert!(messages(editor.edited()).contains("the same name"));
-    assert!(suite(&editor.edited().material.lesson) == unedited);
+    assert!(suite(&editor.edited().lesson) == unedited);
 }
 
 #[test]
@@ -216,9 +216,9 @@ proptest! {
     #[test]
     fn a_verdict_gains_no_expression_whatever_is_typed(text in "[{}0-2a +-]{0,12}") {
         let mut editor = editor_at("94-api-errors", "redesign");
-        let usual = editor.edited().material.lesson.goals[2].lost[0].1.clone();
+        let usual = editor.edited().lesson.goals[2].lost[0].1.clone();
         editor.set_label(label_with(&editor, "K1 forced"), text);
-        for part in &editor.edited().material.lesson.goals[2].lost[0].1 {
+        for part in &editor.edited().lesson.goals[2].lost[0].1 {
             prop_assert!(matches!(part, Expr::Literal(_)) || usual.contains(part));
         }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_compiler::{Selection, incident_of, sweeps_of};
+use faultline_compiler::{Selection, sweeps_of};
 
 use crate::edits::labels::with_marked_labels;
 use crate::edits::steps::randomly_edited;
@@ -36,7 +36,6 @@ fn a_published_lesson_is_what_the_editor_previewed() {
     let course = selection.compile().unwrap();
     let files = selection.files();
     for (lesson, editor) in course.lessons.iter().zip(&editors) {
-        let expected = &editor.edited().material;
         let context = editor.edits().to_text();
         assert!(*lesson == editor.edited().annotated_lesson(), "{context}");
         for (index, step) in lesson.steps.iter().enumerate() {
@@ -50,7 +49,6 @@ fn a_published_lesson_is_what_the_editor_previewed() {
         let charted = lesson.steps.iter().filter(|step| step.shows_sweep);
         let charted: BTreeSet<_> = charted.map(|step| step.id.clone()).collect();
         assert_eq!(sweeps, charted, "{context}");
-        assert!(incident_of(files, lesson) == expected.incident, "{context}");
     }
 }
 

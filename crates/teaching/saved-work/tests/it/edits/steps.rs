@@ -1,7 +1,8 @@
 //! Skipping and adding steps, which must leave every other step's run as it was.
 
+use faultline_lesson::Lesson;
 use faultline_run::{Run, TimedCommand};
-use faultline_saved_work::edits::{Capture, Editor, Edits, Field, Material, Original, Place};
+use faultline_saved_work::edits::{Capture, Editor, Edits, Field, Original, Place};
 use faultline_sim::Fingerprint;
 use faultline_view::arrangement::Shown;
 
@@ -26,7 +27,7 @@ fn add(editor: &mut Editor, capture: &Capture) -> String {
 /// An editor in which steps have been skipped, added, reworded or given questions at random.
 /// Changes that cause an error are undone.
 pub fn randomly_edited(original: &Original, seed: u64) -> Editor {
-    let lesson = &original.material().lesson;
+    let lesson = original.lesson();
     let mut editor = Editor::new(original, Edits::of(&lesson.slug));
     let mut hash = Fingerprint::new();
     hash.text(&lesson.slug);
@@ -57,9 +58,7 @@ pub fn randomly_edited(original: &Original, seed: u64) -> Editor {
     editor
 }
 
-fn assert_sound(before: &Material, after: &Material, context: &str) {
-    let old = &before.lesson;
-    let new = &after.lesson;
+fn assert_sound(old: &Lesson, new: &Lesson, context: &str) {
     let is_task = |index: usize| {
         let step = &new.steps[index];
         step.by_code || !step.options.is_empty() || new.goals.iter().any(|goal| goal.id == step.id)
@@ -90,13 +89,13 @@ fn assert_sound(before: &Material, after: &Material, context: &str) {
         let ends_part = is_last || new.main_part.is_some_and(|part| part.steps == index + 1);
         assert!(!(ends_part && is_task(index)), "{context}");
     }
-    let revealed = |material: &Material| {
-        let steps = material.lesson.steps.iter();
+    let revealed = |lesson: &Lesson| {
+        let steps = lesson.steps.iter();
         let mut all: Vec<_> = steps.flat_map(|step| step.staging.reveal.clone()).collect();
         all.sort();
         all
     };
-    assert_eq!(revealed(after), revealed(before), "{context}");
+    assert_eq!(revealed(new), revealed(old), "{context}");
     let has_place = |id: &String| ids(new).contains(&&**id);
     assert!(
         new.goals
@@ -124,8 +123,8 @@ fn whatever_is_skipped_or_added_the_other_steps_show_their_own_runs() {
         for seed in faultline_testing::seeds(3, 60) {
             let editor = randomly_edited(original, seed);
             assert_sound(
-                original.material(),
-                &editor.edited().material,
+                original.lesson(),
+                &editor.edited().lesson,
                 &editor.edits().to_text(),
             );
         }
@@ -135,7 +134,7 @@ fn whatever_is_skipped_or_added_the_other_steps_show_their_own_runs() {
 #[test]
 fn the_button_before_a_skipped_step_plays_through_it() {
     let edited = edited("09-bully", "[[steps]]\nid = 'overruled'\nskip = true");
-    let action = &edited.material.lesson.steps[3].action;
+    let action = &edited.lesson.steps[3].action;
     assert_eq!(
         (&*action.label, &*action.play),
         ("Deliver the messages", "1.12s")
@@ -144,9 +143,7 @@ fn the_button_before_a_skipped_step_plays_through_it() {
 
 #[test]
 fn a_skipped_question_takes_its_feedback_along_and_its_commands_still_happen() {
-    let lesson = edited("09-bully", "[[steps]]\nid = 'mended'\nskip = true")
-        .material
-        .lesson;
+    let lesson = edited("09-bully", "[[steps]]\nid = 'mended'\nskip = true").lesson;
     assert_eq!(ids(&lesson)[4..6], ["overruled", "bullied"]);
     assert!(lesson.steps[4].feedback.is_empty());
     assert!(
@@ -160,7 +157,7 @@ fn a_skipped_question_takes_its_feedback_along_and_its_commands_still_happen() {
 
 #[test]
 fn a_skipped_exercise_leaves_its_solution_on_the_stage() {
-    let before = &original("13-hash").material().lesson;
+    let before = original("13-hash").lesson();
     let index = before.steps.iter().position(|step| step.by_code).unwrap();
     let skip = |index: usize| {
         edited(
@@ -168,7 +165,7 @@ fn a_skipped_exercise_leaves_its_solution_on_the_stage() {
             &format!("[[steps]]\nid = '{}'\nskip = true", before.steps[index].id),
         )
     };
-    let lesson = skip(index).material.lesson;
+    let lesson = skip(index).lesson;
     assert_eq!(
         lesson.moment(index).code,
         before.solution(Some(&before.steps[index]))
@@ -178,28 +175,28 @@ fn a_skipped_exercise_leaves_its_solution_on_the_stage() {
 #[test]
 fn any_one_step_can_be_skipped_unless_the_lesson_would_begin_with_a_chart() {
     for original in ORIGINALS.iter() {
-        let before = original.material();
-        for (index, step) in before.lesson.steps.iter().enumerate() {
+        let before = original.lesson();
+        for (index, step) in before.steps.iter().enumerate() {
             let entry = format!("[[steps]]\nid = '{}'\nskip = true", step.id);
-            let after = edited(&before.lesson.slug, &entry);
-            let slug = &before.lesson.slug;
-            let is_before_chart = index == 0 && before.lesson.steps[1].shows_sweep;
-            let is_kept = ids(&after.material.lesson).contains(&&*step.id);
+            let after = edited(&before.slug, &entry);
+            let slug = &before.slug;
+            let is_before_chart = index == 0 && before.steps[1].shows_sweep;
+            let is_kept = ids(&after.lesson).contains(&&*step.id);
             assert_eq!(is_kept, is_before_chart, "{slug}: {entry}");
-            assert_sound(before, &after.material, &format!("{slug}: {entry}"));
+            assert_sound(before, &after.lesson, &format!("{slug}: {entry}"));
         }
     }
 }
 
 #[test]
 fn an_added_step_shows_what_was_on_the_stage() {
-    let lesson = &original("09-bully").material().lesson;
+    let lesson = original("09-bully").lesson();
     let mut run = lesson.moment(4);
     run.commands.push(TimedCommand::new(run.at, "crash 2"));
     run.at += 2_000_000_000;
     let mut editor = editor_at("09-bully", "overruled");
     let id = add(&mut editor, &capture(run.clone(), false));
-    let copy = &editor.edited().material.lesson;
+    let copy = &editor.edited().lesson;
     assert_eq!(ids(copy)[4..7], ["overruled", &id, "mended"]);
     assert_eq!(
         (copy.moment(5).at, copy.moment(5).commands),
@@ -207,20 +204,17 @@ fn an_added_step_shows_what_was_on_the_stage() {
     );
     assert_eq!(copy.steps[5].staging.view, Shown::Mechanism);
     editor.move_step(true);
-    assert_eq!(
-        ids(&editor.edited().material.lesson)[4..6],
-        [&id, "overruled"]
-    );
+    assert_eq!(ids(&editor.edited().lesson)[4..6], [&id, "overruled"]);
     editor.restore();
     assert!(editor.edits().is_empty());
 }
 
 #[test]
 fn a_step_at_an_untouched_moment_takes_over_the_button() {
-    let lesson = &original("09-bully").material().lesson;
+    let lesson = original("09-bully").lesson();
     let mut editor = editor_at("09-bully", "election");
     add(&mut editor, &capture(lesson.moment(3), true));
-    let steps = &editor.edited().material.lesson.steps;
+    let steps = &editor.edited().lesson.steps;
     assert_eq!(
         (&*steps[3].action.label, &*steps[3].action.play),
         ("Continue", "")

@@ -1,8 +1,8 @@
 //! Tests of saving edits as a file and as a link, and of opening those of earlier releases.
 
-use faultline_lesson::plain;
+use faultline_lesson::{Lesson, plain};
 use faultline_run::{LINK_VERSION, decode};
-use faultline_saved_work::edits::{CopyLinkError, Editor, Edits, Field, Material};
+use faultline_saved_work::edits::{CopyLinkError, Editor, Edits, Field};
 use faultline_session::sharing::Address;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
@@ -23,7 +23,7 @@ fn format_9_opens_and_is_written_back_unchanged() {
     );
     let edited = original("09-bully").apply(&edits);
     assert_eq!(edited.errors().count(), 0);
-    let lesson = &edited.material.lesson;
+    let lesson = &edited.lesson;
     assert_eq!((&*lesson.title, &*edited.lang), ("Wer führt?", "de"));
     assert_eq!(lesson.steps[0].right(), Some("Knoten 2"));
     assert_eq!(ids(lesson)[3..6], ["election", "mended", "added-1a2b"]);
@@ -61,16 +61,16 @@ fn the_copies_of_release_0_6_0_keep_every_text() {
 
         let edited = original(slug).apply(&edits);
         assert_eq!(edited.errors().count(), 0, "{}", messages(&edited));
-        let has_id = |material: &Material, id: &str| {
-            let mut questions = material.lesson.questions.iter();
-            ids(&material.lesson).contains(&id) || questions.any(|question| question.id == id)
+        let has_id = |lesson: &Lesson, id: &str| {
+            let mut questions = lesson.questions.iter();
+            ids(lesson).contains(&id) || questions.any(|question| question.id == id)
         };
-        assert!(has_id(&edited.material, added), "{slug}");
-        assert!(has_id(original(slug).material(), skipped), "{slug}");
-        assert!(!has_id(&edited.material, skipped), "{slug}");
+        assert!(has_id(&edited.lesson, added), "{slug}");
+        assert!(has_id(original(slug).lesson(), skipped), "{slug}");
+        assert!(!has_id(&edited.lesson, skipped), "{slug}");
 
         // Markup divides a text into pieces, so each word is looked up by itself.
-        let shown = format!("{:?}", (&edited.material, &edited.notes, &edited.lang));
+        let shown = format!("{:?}", (&edited.lesson, &edited.notes, &edited.lang));
         let contents = toml::from_str(&file).unwrap();
         let texts = texts_in(&contents);
         assert_eq!(texts.len(), count, "{slug}");
@@ -196,7 +196,7 @@ proptest! {
             editor.set_text(field, text.clone());
         }
         prop_assert_eq!(&Edits::from_text(&editor.edits().to_text()).unwrap(), editor.edits());
-        prop_assert!(!plain(&editor.edited().material.lesson.steps[1].say).is_empty());
+        prop_assert!(!plain(&editor.edited().lesson.steps[1].say).is_empty());
     }
 
     #[test]
@@ -204,7 +204,7 @@ proptest! {
         let mut letters: Vec<_> = compat_file(SAMPLE).chars().collect();
         letters.splice(at..at + cut, filler.chars());
         if let Ok(edits) = Edits::from_text(&String::from_iter(letters)) {
-            prop_assert!(!original("09-bully").apply(&edits).material.lesson.steps.is_empty());
+            prop_assert!(!original("09-bully").apply(&edits).lesson.steps.is_empty());
         }
     }
 }

@@ -68,7 +68,7 @@ fn every_text_goes_into_a_sound_folder_and_comes_back() {
     let edited = original.apply(&edits);
     assert_eq!(messages(&edited), "");
     let story = edited.to_story();
-    let base = &original.material().lesson;
+    let base = original.lesson();
     let files = story.to_folder(base, &edited.wording()).unwrap();
     let course = Selection::new(files.clone(), SELECTION.files().clone());
     assert_eq!(course.lint(&|_| true, None), [], "{files:#?}");
@@ -86,7 +86,7 @@ fn whatever_a_folder_cannot_hold_is_named_or_respelt() {
         .replace("First paragraph.", r"### Feedback\n\nRetries feed back.");
     let edited = apply(&story);
     assert_eq!(edited.left_out_of_folder().len(), 2);
-    let base = &original.material().lesson;
+    let base = original.lesson();
     let files = edited.to_story().to_folder(base, &edited.wording());
     let text = reopened(files.unwrap()).to_text();
     for words in ["Retries feed back.", "The lower id gives way"] {
@@ -99,7 +99,7 @@ fn a_folder_without_those_texts_opens_as_its_plain_story() {
     let original = original("09-bully");
     let story = original.apply(&Edits::from_text(STORY).unwrap()).to_story();
     let files = story
-        .to_folder(&original.material().lesson, &Default::default())
+        .to_folder(original.lesson(), &Default::default())
         .unwrap();
     assert_eq!(reopened(files), original.edits_of(&story));
 }

@@ -8,27 +8,21 @@ use crate::edits::{ORIGINALS, edited, editor_at, messages};
 #[test]
 fn a_copy_without_changes_is_the_lesson() {
     for original in ORIGINALS.iter() {
-        let slug = &original.material().lesson.slug;
+        let slug = &original.lesson().slug;
         let edited = original.apply(&Edits::of(slug));
         assert_eq!(messages(&edited), "", "{slug}");
-        for (new, old) in edited
-            .material
-            .lesson
-            .steps
-            .iter()
-            .zip(&original.material().lesson.steps)
-        {
+        for (new, old) in edited.lesson.steps.iter().zip(&original.lesson().steps) {
             assert_eq!(new, old, "{slug}");
         }
-        assert!(edited.material == *original.material(), "{slug}");
+        assert!(edited.lesson == *original.lesson(), "{slug}");
     }
 }
 
 #[test]
 fn every_text_of_every_lesson_survives_its_form() {
     for original in ORIGINALS.iter() {
-        let before = original.material();
-        let slug = &original.material().lesson.slug;
+        let before = original.lesson();
+        let slug = &original.lesson().slug;
         let mut editor = Editor::new(original, Edits::of(slug));
         let mut file = Edits::of(slug).to_text();
         for row in editor.rows() {
@@ -49,8 +43,8 @@ fn every_text_of_every_lesson_survives_its_form() {
         }
         let after = original.apply(&Edits::from_text(&file).unwrap());
         assert_eq!(messages(&after), "", "{slug}");
-        let new = &after.material.lesson;
-        let old = &before.lesson;
+        let new = &after.lesson;
+        let old = before;
         for (new, old) in new.steps.iter().zip(&old.steps) {
             assert_eq!(new, old, "{slug}");
         }
@@ -62,7 +56,7 @@ fn every_text_of_every_lesson_survives_its_form() {
         ] {
             assert_eq!(part.0, part.1, "{slug}");
         }
-        assert!(after.material == *before, "{slug}");
+        assert!(after.lesson == *before, "{slug}");
     }
 }
 
@@ -77,7 +71,7 @@ fn any_script_and_punctuation_is_text() {
         let mut editor = editor_at("09-bully", "healed");
         editor.set_text(Field::Narration, format!("{text}\n"));
         assert_eq!(messages(editor.edited()), "");
-        let say = &editor.edited().material.lesson.steps[1].say;
+        let say = &editor.edited().lesson.steps[1].say;
         assert_eq!(*say, [Inline::Text(text.to_owned())]);
     }
 }
@@ -108,7 +102,7 @@ fn a_problem_names_its_field_and_leaves_the_original_in_place() {
         (Field::Why, "<div>\nhello\n</div>", "HTML is not allowed"),
     ] {
         let mut editor = editor_at("09-bully", "healed");
-        let before = editor.edited().material.clone();
+        let before = editor.edited().lesson.clone();
         editor.set_text(field, text.to_owned());
         let found: Vec<_> = editor.problems(Some(field)).collect();
         assert!(
@@ -116,7 +110,7 @@ fn a_problem_names_its_field_and_leaves_the_original_in_place() {
             "{text}: {found:?}"
         );
         assert_eq!(editor.text(field), text);
-        assert!(editor.edited().material == before, "{text}");
+        assert!(editor.edited().lesson == before, "{text}");
     }
 }
 
@@ -136,7 +130,7 @@ fn a_question_needs_distinct_answers_and_a_right_one() {
     assert_eq!(messages(editor.edited()), "Mark the right answer.");
     editor.set_answer(2);
     assert_eq!(messages(editor.edited()), "");
-    let step = &editor.edited().material.lesson.steps[1];
+    let step = &editor.edited().lesson.steps[1];
     assert_eq!((step.options.len(), step.right()), (2, Some("No")));
     assert_eq!(step.action.label, "");
 }
@@ -148,13 +142,13 @@ fn a_term_opens_its_definition_and_a_goal_takes_its_steps_heading() {
         "[[steps]]\nid = 'pings'\nheading = 'Your turn: crown node 1.'\n\
          narration = 'Avoid *split brain*, *please*.'\nhints = \"One\\n\\nTwo\"",
     );
-    let say = &edited.material.lesson.steps[2].say;
+    let say = &edited.lesson.steps[2].say;
     assert!(
         matches!(&say[1], Inline::Link { to, .. } if to == "glossary/split-brain"),
         "{say:?}"
     );
     assert!(matches!(&say[3], Inline::Emphasis(_)));
-    let goal = &edited.material.lesson.goals[0];
+    let goal = &edited.lesson.goals[0];
     assert_eq!(
         (&*goal.title, goal.hints.join("|")),
         ("Your turn: crown node 1.", "One|Two".to_owned())
@@ -178,14 +172,10 @@ fn bold_that_is_not_closed_gets_a_warning() {
 
 #[test]
 fn a_closing_question_with_other_answers_has_results_of_its_own() {
-    let id = &crate::edits::original("09-bully")
-        .material()
-        .lesson
-        .questions[0]
-        .id;
+    let id = &crate::edits::original("09-bully").lesson().questions[0].id;
     let id_after = |change: &str| {
         let edited = edited("09-bully", &format!("[[questions]]\nid = '{id}'\n{change}"));
-        edited.material.lesson.questions[0].id.clone()
+        edited.lesson.questions[0].id.clone()
     };
     assert_eq!(id_after("ask = 'In other words?'"), *id);
     assert_ne!(id_after("options = ['Ja', 'Nein']\nanswer = 'A'"), *id);
@@ -213,7 +203,7 @@ fn a_later_release_keeps_the_instructors_text_and_says_what_no_longer_fits() {
     ];
     assert_eq!(severities, expected, "{}", messages(&edited));
     assert!(messages(&edited).contains("healed"));
-    let lesson = &edited.material.lesson;
+    let lesson = &edited.lesson;
     assert_eq!(plain(&lesson.steps[1].say), "Mine.");
     assert_eq!(lesson.steps.last().unwrap().id, "new");
     assert_eq!(lesson.notes.last().map(Block::plain).unwrap(), "Hello");

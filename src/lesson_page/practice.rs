@@ -6,7 +6,7 @@ mod screen;
 
 use std::sync::OnceLock;
 
-use faultline_attempts::practice::Topic;
+use faultline_lesson::practice::Topic;
 use faultline_page::practice::choosing;
 use futures_util::future::join;
 use yew::prelude::*;

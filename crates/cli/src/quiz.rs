@@ -11,10 +11,10 @@ use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_attempts::practice::Topic;
 use faultline_compiler::practice_of;
 use faultline_lesson::Course;
 use faultline_lesson::parser::Files;
+use faultline_lesson::practice::Topic;
 use faultline_site::SiteAddress;
 use faultline_systems::text::pluralise;
 

@@ -4,7 +4,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use faultline_attempts::practice::address::{DamagedAddress, PRACTICE, Route};
-use faultline_attempts::practice::{Problem, ProblemError, Topic};
+use faultline_attempts::practice::{Problem, ProblemError};
+use faultline_lesson::practice::Topic;
 use faultline_page::Control;
 use faultline_page::practice::choosing::{self, Pool};
 use faultline_page::practice::{self, Host, Next, Practice};
@@ -257,7 +258,7 @@ async fn draw(
     let (topic, kind) = chosen;
     let system = content::load_system(&topic.system).await?;
     let problem = match seed {
-        Some(seed) => topic.draw(kind, system, seed)?,
+        Some(seed) => Problem::draw(topic, kind, system, seed)?,
         None => choosing::fresh(chosen, system, current, &Local, &mut random)?,
     };
     Ok((topic, problem, mix))

@@ -2,7 +2,8 @@
 
 use faultline_assembler::Snapshot;
 use faultline_attempts::practice::address::MAX_SEED;
-use faultline_attempts::practice::{Kind, Problem, Topic, survey};
+use faultline_attempts::practice::{Problem, survey};
+use faultline_lesson::practice::{Kind, Topic};
 use faultline_sim::{Fingerprint, Purpose, Stream};
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;

@@ -4,6 +4,7 @@
 //!   `faultline-compiler` makes and the page reads as it is.
 //! - [`parser`] reads a lesson's `lesson.toml` and `lesson.md`.
 //! - [`goals`] judges a run against a goal.
+//! - [`incident`] and [`practice`] have the data of `incident.toml` and `practice.toml`.
 //! - [`test_runner`] runs an exercise's [`suite`] on a learner's program.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
@@ -27,6 +28,7 @@ pub mod option_order;
 pub mod outline;
 pub mod parser;
 pub mod path;
+pub mod practice;
 mod prose;
 pub mod puzzle;
 pub mod question;

@@ -6,6 +6,7 @@ use faultline_lesson::Course;
 use faultline_lesson::goals::deciding::Choice;
 use faultline_lesson::goals::expr::Value;
 use faultline_lesson::goals::{Board, Goal, Terms};
+use faultline_lesson::practice::Stage;
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sim::{Fingerprint, Time};
@@ -13,7 +14,6 @@ use faultline_systems::SystemInfo;
 use faultline_view::arrangement::Shown;
 use faultline_view::mechanism::{CONTROLS, Focus};
 
-use crate::practice::kind::Stage;
 use crate::practice::{ProblemError, ProblemId};
 
 /// A problem whose answer the simulator has confirmed. All its texts are plain.
@@ -136,8 +136,7 @@ impl Problem {
     /// Plays the run, and returns whether it confirms `value` as the answer.
     ///
     /// # Errors
-    /// The goal cannot be played, which [drawing](crate::practice::Topic::draw) it would have
-    /// shown.
+    /// The goal cannot be played, which [drawing](Self::draw) it would have shown.
     pub fn is_right(&self, value: &str) -> Result<bool, ProblemError> {
         let feedback = self.play(value)?.feedback;
         Ok(feedback.is_some_and(|feedback| feedback.is_won))

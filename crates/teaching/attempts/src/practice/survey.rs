@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_lesson::practice::{Kind, Topic};
 use faultline_systems::SystemInfo;
 
-use crate::practice::{Kind, Problem, ProblemError, Topic};
+use crate::practice::{Problem, ProblemError};
 
 /// A kind is taken to have run out once this many draws in a row are repeats.
 const MAX_REPEATS: usize = 300;
@@ -66,7 +67,7 @@ pub fn prove(
     let mut draws = 0;
     for seed in seeds {
         let unsound = |why| Defect::Unsound { seed, why };
-        let problem = topic.draw(kind, system, seed).map_err(unsound)?;
+        let problem = Problem::draw(topic, kind, system, seed).map_err(unsound)?;
         let session = problem.session().map_err(unsound)?;
         let lab = session.lab(0);
         parts.extend(lab.view().mechanism.parts().iter().map(ToString::to_string));
@@ -135,7 +136,7 @@ pub fn distinct<'a>(
     let mut seen = BTreeSet::new();
     std::iter::from_fn(move || {
         for seed in seeds.by_ref().take(MAX_REPEATS) {
-            match topic.draw(kind, system, seed) {
+            match Problem::draw(topic, kind, system, seed) {
                 Ok(problem) if !seen.insert(problem.fingerprint()) => {}
                 drawn => return Some(drawn.map_err(|why| Defect::Unsound { seed, why })),
             }

@@ -1,8 +1,9 @@
 //! `practice.toml`: drawing problems, and what lint proves about them.
 
-use faultline_attempts::practice::{Problem, ProblemId, Topic, survey};
+use faultline_attempts::practice::{Problem, ProblemId, survey};
 use faultline_compiler::{compile, lint, practice_of};
 use faultline_lesson::parser::Files;
+use faultline_lesson::practice::Topic;
 use faultline_systems::find;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::{mechanism, picture};
@@ -56,7 +57,7 @@ fn topic(changes: &[(&str, &str)]) -> Topic {
 
 fn draw(topic: &Topic, seed: u64) -> Problem {
     let system = find(&topic.system).unwrap();
-    topic.draw(&topic.kinds[0], system, seed).unwrap()
+    Problem::draw(topic, &topic.kinds[0], system, seed).unwrap()
 }
 
 fn lint_messages(changes: &[(&str, &str)]) -> String {
@@ -261,14 +262,19 @@ fn released_addresses_open_problems_with_the_same_answers() {
         let id: ProblemId = address.split_once('=').unwrap().1.parse().unwrap();
         let topic = practice_of(&files, course.lesson(&id.lesson).unwrap()).unwrap();
         let kind = topic.kinds.iter().find(|kind| kind.id == id.kind).unwrap();
-        let problem = topic.draw(kind, find(&topic.system).unwrap(), id.seed);
+        let problem = Problem::draw(&topic, kind, find(&topic.system).unwrap(), id.seed);
         assert_eq!(problem.unwrap().right_option().value, answer, "{address}");
     }
 }
 
 fn hashing_problem(kind: &str, seed: u64) -> Problem {
     let topic = practice_of(&lessons(), course().lesson("05-sharding").unwrap()).unwrap();
-    let problem = topic.draw(topic.kind(kind).unwrap(), find("sharding").unwrap(), seed);
+    let problem = Problem::draw(
+        &topic,
+        topic.kind(kind).unwrap(),
+        find("sharding").unwrap(),
+        seed,
+    );
     problem.unwrap()
 }
 

@@ -1,7 +1,8 @@
 //! Choosing the next problem: first its kind, and then a seed that gives a fresh one.
 
 use faultline_attempts::practice::address::MAX_SEED;
-use faultline_attempts::practice::{Kind, Problem, ProblemError, Topic};
+use faultline_attempts::practice::{Problem, ProblemError};
+use faultline_lesson::practice::{Kind, Topic};
 use faultline_saved_work::Store;
 use faultline_saved_work::practice::Record;
 use faultline_sim::Stream;
@@ -85,7 +86,7 @@ pub fn fresh(
     };
     let mut best = Err(ProblemError::Impossible);
     for _ in 0..MAX_SEEDS {
-        match topic.draw(kind, system, rng.range(1, MAX_SEED)) {
+        match Problem::draw(topic, kind, system, rng.range(1, MAX_SEED)) {
             Ok(problem) if is_fresh(&problem) => return Ok(problem),
             // Lint checks only a sample of seeds, so a rare seed may give an invalid problem. Skip
             // it.

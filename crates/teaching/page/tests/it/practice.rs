@@ -4,8 +4,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-use faultline_attempts::practice::{Kind, Problem, Topic};
+use faultline_attempts::practice::Problem;
 use faultline_compiler::practice_of;
+use faultline_lesson::practice::{Kind, Topic};
 use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
@@ -71,7 +72,7 @@ fn kind((lesson, id): (&str, &str)) -> (&'static Topic, &'static Kind) {
 fn open(site: &Rc<Site>, name: (&str, &str), seed: u64) -> (Tab, Rc<Problem>) {
     let (topic, kind) = kind(name);
     let system = faultline_systems::find(&topic.system).unwrap();
-    let problem = Rc::new(topic.draw(kind, system, seed).unwrap());
+    let problem = Rc::new(Problem::draw(topic, kind, system, seed).unwrap());
     let practice = Practice::new(Rc::clone(&problem), Pool::of([topic]), Rc::clone(site) as _);
     let opening = Opening {
         lesson: Rc::new(lesson_of(&problem, &topic.title)),

@@ -1,9 +1,10 @@
-//! A kind of problem, as `faultline-compiler` makes it from `practice.toml`.
+//! Kinds of practice problem, as `faultline-compiler` makes them from `practice.toml`.
 
-use faultline_lesson::goals::draw::{Draw, Repeated};
-use faultline_lesson::goals::expr::{Expr, Template};
 use faultline_view::arrangement::Shown;
 use serde::{Deserialize, Serialize};
+
+use crate::goals::draw::{Draw, Repeated};
+use crate::goals::expr::{Expr, Template};
 
 /// A lesson that has practice problems.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]

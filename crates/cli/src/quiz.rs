@@ -11,9 +11,7 @@ use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_compiler::practice_of;
 use faultline_lesson::Course;
-use faultline_lesson::parser::Files;
 use faultline_lesson::practice::Topic;
 use faultline_site::SiteAddress;
 use faultline_systems::text::pluralise;
@@ -85,7 +83,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             "--format qti writes a zip file; name it with --out",
         ));
     }
-    let (course, sources) = args.lessons.course_and_sources()?;
+    let course = args.lessons.course_if_any()?;
     args.lessons.warn_of_stray_edits();
     let seed = args.seed.map_or_else(secret::seed, Ok)?;
     let settings = PoolSettings {
@@ -94,7 +92,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         site: args.site.as_ref().map_or("", SiteAddress::as_str),
         has_pictures: args.format != Format::Json,
     };
-    let topics = topics_of(&args.slugs, &course, sources.files())?;
+    let topics = topics_of(&args.slugs, &course)?;
     let kinds: Vec<_> = (topics.iter())
         .flat_map(|topic| topic.kinds.iter().map(move |kind| (topic, kind)))
         .collect();
@@ -155,20 +153,19 @@ fn advise(args: &Args, seed: u64) {
     }
 }
 
-fn topics_of(slugs: &[String], course: &Course, files: &Files) -> Result<Vec<Topic>, Failure> {
+fn topics_of(slugs: &[String], course: &Course) -> Result<Vec<Topic>, Failure> {
     let topic = |(index, slug): (usize, &String)| {
         if slugs[..index].contains(slug) {
             return Err(Failure::Refused(format!("{slug} is named twice")));
         }
         let lesson = lesson_named(course, slug)?;
-        practice_of(files, lesson).ok_or_else(|| no_problems_error(slug, course, files))
+        Topic::of(lesson).ok_or_else(|| no_problems_error(slug, course))
     };
     slugs.iter().enumerate().map(topic).collect()
 }
 
-fn no_problems_error(slug: &str, course: &Course, files: &Files) -> Failure {
-    let topics = course.lessons.iter();
-    let topics = topics.filter_map(|lesson| practice_of(files, lesson));
+fn no_problems_error(slug: &str, course: &Course) -> Failure {
+    let topics = course.lessons.iter().filter_map(Topic::of);
     let slugs: Vec<_> = topics.map(|topic| topic.lesson).collect();
     let advice = if slugs.is_empty() {
         "no lesson of this course has a practice.toml".to_owned()

@@ -61,7 +61,6 @@ pub use goals::{
     brief::{AnswerKey, Trick, answer_keys_of, briefs_about, solution_in_words},
     incident::incidents_about,
 };
-pub use practice::practice_of;
 pub use selection::Selection;
 pub use sliders::{as_shown, offered_slider, sentences_at_stops};
 pub use step_picture::StepPicture;
@@ -266,7 +265,7 @@ fn read<'a>(
         goals::add_to(files, &mut lesson, diagnostics);
         goals::incident::add_to(selection, &mut lesson, diagnostics);
         goals::brief::check(selection, &lesson, diagnostics);
-        practice::check(files, &lesson, diagnostics);
+        practice::add_to(files, &mut lesson, diagnostics);
         let (questions, main_questions) = questions::read(files, folder.slug, diagnostics);
         let has_deeper_questions = main_questions < questions.len();
         lesson.questions = questions;

@@ -5,7 +5,7 @@ use faultline_lesson::{Course, Lesson};
 use faultline_saved_work::edits::outline_of;
 
 use crate::goals::brief::Debriefs;
-use crate::{Selection, incidents_about, practice_of};
+use crate::{Selection, incidents_about};
 
 impl Selection {
     /// The outline of the course that was compiled from this selection.
@@ -23,7 +23,7 @@ impl Selection {
                 questions: questions.map(|question| question.id.clone()).collect(),
                 incidents: incidents_about(&self.files, &lesson.slug),
                 briefs: debriefs.about(&lesson.slug),
-                has_practice: practice_of(&self.files, lesson).is_some(),
+                has_practice: !lesson.practice.is_empty(),
             }
         };
         let featured = (file.featured.iter())

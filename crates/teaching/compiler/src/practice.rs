@@ -28,38 +28,30 @@ const MAX_UNIT: usize = 20;
 /// How many problems of each kind lint draws.
 const SAMPLE_SIZE: u64 = 60;
 
-/// The practice problems of a lesson that was compiled from these files, if it has any.
-pub fn practice_of(files: &Files, lesson: &Lesson) -> Option<Topic> {
-    let (mut topic, _) = read(files, lesson, &mut Diagnostics::default())?;
-    for kind in &mut topic.kinds {
-        // Drop the link to the step that explains this kind, if an instructor's edits have skipped
-        // that step.
-        (kind.step).take_if(|id| lesson.steps.iter().all(|step| step.id != *id));
-    }
-    Some(topic)
-}
-
-/// Reports the mistakes that show without running anything.
-pub(crate) fn check(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) {
-    let (Some(source), Some((topic, id_spans))) =
+/// Reads a lesson's kinds of problem into it, and reports the mistakes that show without running
+/// anything.
+pub(crate) fn add_to(files: &Files, lesson: &mut Lesson, diagnostics: &mut Diagnostics) {
+    let (Some(source), Some((kinds, id_spans))) =
         (source(files, lesson), read(files, lesson, diagnostics))
     else {
         return;
     };
-    for (kind, id_span) in topic.kinds.iter().zip(id_spans) {
+    for (kind, id_span) in kinds.iter().zip(id_spans) {
         if let Some(id) = &kind.step
-            && lesson.steps.iter().all(|step| step.id != *id)
+            && lesson.step(id).is_none()
         {
             diagnostics.add(&source, id_span, format!("lesson.toml has no step {id:?}"));
         }
     }
+    lesson.practice = kinds.into();
 }
 
 /// Reports each kind of problem whose textbook formula disagrees with the simulated run, or whose
 /// answer can be guessed.
 pub(crate) fn prove(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) {
-    let (Some(source), Some((topic, id_spans)), Some(system)) = (
+    let (Some(source), Some(topic), Some((_, id_spans)), Some(system)) = (
         source(files, lesson),
+        Topic::of(lesson),
         read(files, lesson, &mut Diagnostics::default()),
         faultline_systems::find(&lesson.opening.system),
     ) else {
@@ -82,7 +74,7 @@ fn read(
     files: &Files,
     lesson: &Lesson,
     diagnostics: &mut Diagnostics,
-) -> Option<(Topic, Vec<Range<usize>>)> {
+) -> Option<(Vec<Kind>, Vec<Range<usize>>)> {
     let source = source(files, lesson)?;
     let system = faultline_systems::find(&lesson.opening.system)?;
     if system.protocol.is_some() || system.takes_design() {
@@ -112,13 +104,7 @@ fn read(
             Err((span, why)) => diagnostics.add(&source, span, why),
         }
     }
-    let topic = Topic {
-        lesson: lesson.slug.clone(),
-        title: lesson.title.clone(),
-        system: system.name.to_owned(),
-        kinds,
-    };
-    (!topic.kinds.is_empty()).then_some((topic, id_spans))
+    Some((kinds, id_spans))
 }
 
 fn kind(entry: &file::Entry, system: &SystemInfo) -> Result<Kind, Problem> {

@@ -16,6 +16,7 @@ use crate::glossary::Term;
 use crate::goals::Goal;
 use crate::incident::Incident;
 use crate::path::Path;
+use crate::practice;
 use crate::prose::{Block, Inline};
 use crate::puzzle::Puzzle;
 use crate::question::Question;
@@ -163,6 +164,9 @@ pub struct Lesson {
     /// Its monitoring and post-mortem, if it is an incident. The page fetches them separately.
     #[serde(skip)]
     pub incident: Option<Arc<Incident>>,
+    /// Its kinds of practice problem. The page fetches them separately, as a [`practice::Topic`].
+    #[serde(skip)]
+    pub practice: Arc<[practice::Kind]>,
 }
 
 /// How much of a lesson comes before its "Go deeper" part.
@@ -383,6 +387,7 @@ impl Lesson {
             goal_ids: Vec::new(),
             goals: Arc::default(),
             incident: None,
+            practice: Arc::default(),
             diagnosis: None,
             annotations: None,
             code: None,

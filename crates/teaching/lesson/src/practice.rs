@@ -3,6 +3,7 @@
 use faultline_view::arrangement::Shown;
 use serde::{Deserialize, Serialize};
 
+use crate::Lesson;
 use crate::goals::draw::{Draw, Repeated};
 use crate::goals::expr::{Expr, Template};
 
@@ -20,6 +21,22 @@ pub struct Topic {
 }
 
 impl Topic {
+    /// A compiled lesson's practice problems, if it has any.
+    pub fn of(lesson: &Lesson) -> Option<Self> {
+        let mut kinds = lesson.practice.to_vec();
+        for kind in &mut kinds {
+            // Drop the link to the step that explains this kind, if an instructor's edits have
+            // skipped that step.
+            kind.step.take_if(|id| lesson.step(id).is_none());
+        }
+        (!kinds.is_empty()).then(|| Self {
+            lesson: lesson.slug.clone(),
+            title: lesson.title.clone(),
+            system: lesson.opening.system.clone(),
+            kinds,
+        })
+    }
+
     /// The kind with an id.
     pub fn kind(&self, id: &str) -> Option<&Kind> {
         self.kinds.iter().find(|kind| kind.id == id)

@@ -25,12 +25,13 @@
 
 use std::collections::BTreeMap;
 
+use faultline_lesson::practice::Topic;
 use faultline_lesson::test_runner::Specification;
 use faultline_lesson::{Course, Lesson, plain};
 use faultline_session::reader::search::Corpus;
 
 use crate::course_files::{Playgrounds, thumbnail};
-use crate::{Selection, as_shown, practice_of, sweeps_of};
+use crate::{Selection, as_shown, sweeps_of};
 
 /// The contents of a site's `course` folder by name, for a course and the selection that it was
 /// compiled from.
@@ -64,10 +65,7 @@ pub fn page_files(
         .iter()
         .map(|system| (system.name, system.title))
         .collect();
-    let topics = course
-        .syllabus()
-        .filter_map(|lesson| practice_of(sources, lesson));
-    let topics: Vec<_> = topics.collect();
+    let topics: Vec<_> = course.syllabus().filter_map(Topic::of).collect();
     let mut files = vec![
         ("index.bin".to_owned(), encoded(&(index, systems))),
         (

@@ -1,14 +1,14 @@
 //! `practice.toml`: drawing problems, and what lint proves about them.
 
 use faultline_attempts::practice::{Problem, ProblemId, survey};
-use faultline_compiler::{compile, lint, practice_of};
+use faultline_compiler::{compile, lint};
 use faultline_lesson::parser::Files;
 use faultline_lesson::practice::Topic;
 use faultline_systems::find;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::{mechanism, picture};
 
-use crate::lessons::{course, lessons};
+use crate::lessons::course;
 use crate::tiny;
 
 const FILE: &str = "01-tiny/practice.toml";
@@ -52,7 +52,7 @@ fn files(changes: &[(&str, &str)]) -> Files {
 
 fn topic(changes: &[(&str, &str)]) -> Topic {
     let files = files(changes);
-    practice_of(&files, &compile(&files).unwrap().lessons[0]).unwrap()
+    Topic::of(&compile(&files).unwrap().lessons[0]).unwrap()
 }
 
 fn draw(topic: &Topic, seed: u64) -> Problem {
@@ -224,12 +224,8 @@ fn lint_names_each_mistake_in_a_kind() {
 
 #[test]
 fn each_key_topic_has_three_kinds_of_fifty_sound_problems() {
-    let files = lessons();
     let course = course();
-    let topics = course
-        .lessons
-        .iter()
-        .filter_map(|lesson| practice_of(&files, lesson));
+    let topics = course.lessons.iter().filter_map(Topic::of);
     let topics: Vec<_> = topics.collect();
     let numbers: Vec<_> = topics.iter().map(|topic| &topic.lesson[..2]).collect();
     assert_eq!(numbers, ["03", "04", "05", "06", "08", "09", "10"]);
@@ -254,13 +250,13 @@ fn each_key_topic_has_three_kinds_of_fifty_sound_problems() {
 /// Printed quizzes link to these addresses.
 #[test]
 fn released_addresses_open_problems_with_the_same_answers() {
-    let (files, course) = (lessons(), course());
+    let course = course();
     let pinned = include_str!("../../../../../tests/compat/432c1697/problems.tsv");
     assert_eq!(pinned.lines().count(), 50);
     for line in pinned.lines() {
         let (address, answer) = line.split_once('\t').unwrap();
         let id: ProblemId = address.split_once('=').unwrap().1.parse().unwrap();
-        let topic = practice_of(&files, course.lesson(&id.lesson).unwrap()).unwrap();
+        let topic = Topic::of(course.lesson(&id.lesson).unwrap()).unwrap();
         let kind = topic.kinds.iter().find(|kind| kind.id == id.kind).unwrap();
         let problem = Problem::draw(&topic, kind, find(&topic.system).unwrap(), id.seed);
         assert_eq!(problem.unwrap().right_option().value, answer, "{address}");
@@ -268,7 +264,7 @@ fn released_addresses_open_problems_with_the_same_answers() {
 }
 
 fn hashing_problem(kind: &str, seed: u64) -> Problem {
-    let topic = practice_of(&lessons(), course().lesson("05-sharding").unwrap()).unwrap();
+    let topic = Topic::of(course().lesson("05-sharding").unwrap()).unwrap();
     let problem = Problem::draw(
         &topic,
         topic.kind(kind).unwrap(),

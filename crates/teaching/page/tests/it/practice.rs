@@ -5,7 +5,6 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 
 use faultline_attempts::practice::Problem;
-use faultline_compiler::practice_of;
 use faultline_lesson::practice::{Kind, Topic};
 use faultline_page::Message;
 use faultline_page::intent::Intent;
@@ -18,17 +17,13 @@ use faultline_saved_work::practice::Record;
 use faultline_saved_work::{Full, Store};
 use faultline_sim::{Purpose, Stream, Time};
 
-use crate::support::{COURSE, Device, FILES, Tab, assert_says, opening};
+use crate::support::{COURSE, Device, Tab, assert_says, opening};
 
 const BURST: (&str, &str) = ("04-rate-limiting", "burst");
 const WINNER: (&str, &str) = ("09-bully", "winner");
 
-static TOPICS: LazyLock<Vec<Topic>> = LazyLock::new(|| {
-    let lessons = COURSE.lessons.iter();
-    lessons
-        .filter_map(|lesson| practice_of(&FILES, lesson))
-        .collect()
-});
+static TOPICS: LazyLock<Vec<Topic>> =
+    LazyLock::new(|| COURSE.lessons.iter().filter_map(Topic::of).collect());
 
 #[derive(Default)]
 struct Site {

@@ -1,10 +1,6 @@
 //! The record of an instructor's changes, which an edited lesson carries.
 
-use std::sync::Arc;
-
 use serde::{Deserialize, Serialize};
-
-use crate::lesson::Lesson;
 
 /// How an edited lesson differs from its original, and the speaker's notes on single steps.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
@@ -22,9 +18,6 @@ pub struct Annotations {
     /// The ids of the steps whose text does not say what plays after them; see
     /// [`Self::is_unannounced`].
     pub unannounced: Vec<String>,
-    /// The lesson before its edits; none on a published site, which has it in a file of its own.
-    #[serde(skip)]
-    pub original: Option<Arc<Lesson>>,
     /// The encoded edits from the link, if the lesson is somebody's edited copy.
     #[serde(skip)]
     pub copy: Option<String>,

@@ -1,7 +1,5 @@
 //! Annotates an edited lesson with what the page needs to know about its changes.
 
-use std::sync::Arc;
-
 use faultline_lesson::{Annotations, Lesson, Step};
 use faultline_session::exports::html;
 
@@ -35,8 +33,7 @@ impl Edited {
             notes: with_notes
                 .map(|step| (step.step.clone(), html::blocks(&step.notes)))
                 .collect(),
-            original_end: self.original.steps.last().map(|step| step.id.clone()),
-            original: Some(Arc::clone(&self.original)),
+            original_end: self.original_end.clone(),
             ..Annotations::default()
         }
     }

@@ -38,8 +38,8 @@ pub struct Edited {
     pub notes: Vec<StepNote>,
     /// The ids of the original's predictions whose results no longer come next.
     pub unanswered: Vec<String>,
-    /// The lesson before the edits.
-    pub original: Arc<Lesson>,
+    /// The id of the original's last step.
+    pub original_end: Option<String>,
     /// The changes that could not be applied or need attention.
     pub problems: Vec<Problem>,
 }
@@ -90,11 +90,10 @@ impl Original {
         labels::reword_goals(edits, &lesson, &mut goals, &mut problems);
         lesson.set_goals(goals);
         labels::reword_suites(edits, &mut lesson, &mut problems);
-        let original_lesson = &self.lesson;
         if let Some(incident) = &mut lesson.incident {
             labels::reword_incident(
                 edits,
-                original_lesson,
+                &self.lesson,
                 &lesson.goals,
                 Arc::make_mut(incident),
                 &mut problems,
@@ -106,7 +105,7 @@ impl Original {
             lang,
             notes,
             unanswered,
-            original: Arc::new(original_lesson.clone()),
+            original_end: self.lesson.steps.last().map(|step| step.id.clone()),
             problems,
         }
     }

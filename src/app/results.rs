@@ -73,7 +73,7 @@ pub(crate) fn describe(result: Option<&GoalResult>) -> String {
         Some(GoalResult::Solved { moves: 0, .. }) => "Solved".to_owned(),
         Some(GoalResult::Solved { moves, .. }) => format!("Solved in {}", moves_text(*moves)),
         Some(GoalResult::Shown) => "Solution shown".to_owned(),
-        Some(_) => "Skipped".to_owned(),
+        Some(GoalResult::Skipped) => "Skipped".to_owned(),
         None => "Not solved yet".to_owned(),
     }
 }

@@ -72,7 +72,6 @@ pub fn read(name: &str, source: &str) -> Result<Protocol> {
 
 /// The functions that check a protocol's runs, besides its invariants.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Checks {
     /// The names of the `@eventually` functions.
     pub liveness: Vec<String>,

@@ -38,7 +38,6 @@ pub fn info() -> &'static SystemInfo {
 
 /// How far a run has come.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Progress {
     /// When the clients start and stop sending requests, once every node has been set up.
     pub workload: Option<(Time, Time)>,

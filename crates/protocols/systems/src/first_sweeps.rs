@@ -5,7 +5,6 @@ use crate::{Value, Values};
 
 /// A sweep that shows a system's main trade-off in its playground's first scenario.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct FirstSweep {
     /// The metric to plot.
     pub metric: &'static str,
@@ -91,7 +90,6 @@ pub fn first_sweep(system: &str) -> Option<FirstSweep> {
 
 /// How to plot a run against its load, in a system that has no parameter for that.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LoadSweep {
     /// The parameter that counts the clients.
     pub clients: &'static str,

@@ -13,7 +13,6 @@ use crate::Values;
 
 /// The run for which a formula is asked. A formula predicts the mean over all seeds.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Conditions<'a> {
     /// The run's parameters.
     pub values: &'a Values,
@@ -23,20 +22,8 @@ pub struct Conditions<'a> {
     pub until: Time,
 }
 
-impl<'a> Conditions<'a> {
-    /// The conditions of a run.
-    pub fn new(values: &'a Values, commands: &'a [(u64, String)], until: Time) -> Self {
-        Self {
-            values,
-            commands,
-            until,
-        }
-    }
-}
-
 /// The result of a formula.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Prediction {
     /// The model in a few words, such as "M/M/1 queue".
     pub name: &'static str,

@@ -11,7 +11,6 @@ use crate::play::{Input, Play};
 
 /// Why an attempt has no verdict.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[non_exhaustive]
 pub enum PlayError {
     /// The attempt breaks the goal's rules.
     #[error("{0}")]

@@ -21,7 +21,6 @@ use crate::suggestion::suggestion;
 
 /// A learner's input.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Input {
     /// Makes a move, a choice or a setting, by its command.
     Move(String),

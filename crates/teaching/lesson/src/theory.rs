@@ -19,6 +19,10 @@ pub fn prediction(system: &SystemInfo, run: &Run, metric: &str) -> Option<Predic
     predict(
         system.name,
         metric,
-        &Conditions::new(&values, &commands, until),
+        &Conditions {
+            values: &values,
+            commands: &commands,
+            until,
+        },
     )
 }

@@ -25,7 +25,6 @@ const MAX_RESULTS: usize = 1_000;
 
 /// How a goal ended.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum GoalResult {
     /// The learner moved on without it.
     Skipped,

@@ -53,7 +53,6 @@ pub trait Cluster {
 
 /// Something that a node did.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Event {
     /// When it happened.
     pub at: Time,
@@ -72,7 +71,6 @@ impl Event {
 
 /// The kinds of event. Output need not end at a line ending.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum EventKind {
     /// It wrote to standard output.
     Stdout(Vec<u8>),

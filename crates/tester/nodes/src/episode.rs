@@ -7,7 +7,6 @@ use crate::Nemesis;
 
 /// A fault from its start to its repair.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Episode {
     /// Its kind; none for a command that no nemesis issues, such as dropping one message.
     pub kind: Option<Nemesis>,

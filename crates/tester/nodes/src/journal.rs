@@ -24,7 +24,6 @@ pub enum Fate {
 
 /// A message between any two nodes, clients or services.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Message {
     /// The sender.
     pub from: NodeId,

@@ -41,7 +41,6 @@ pub use test::Test;
 
 /// Why a test could not run, or a recording could not be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum Error {
     /// A parameter or fault is not allowed.
     #[error("{0}")]

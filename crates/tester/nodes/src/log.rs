@@ -11,7 +11,6 @@ const CHARACTERS_MAX: usize = 400;
 
 /// A line of a node's log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LogLine {
     /// When it was written.
     pub at: Time,

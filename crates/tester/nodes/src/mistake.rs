@@ -6,7 +6,6 @@ use faultline_sim::{NodeId, Time};
 
 /// The kinds of mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MistakeKind {
     /// The program could not be started.
     CannotStart,
@@ -32,7 +31,6 @@ pub enum MistakeKind {
 
 /// A problem with the program, and advice on fixing it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mistake {
     /// Its kind.
     pub kind: MistakeKind,

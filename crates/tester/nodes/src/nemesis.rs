@@ -16,7 +16,6 @@ const QUIET_PERIOD_MAX: Span = Span::from_secs(10);
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Nemesis {
     /// Some nodes cannot reach others.
     Partition,

@@ -50,7 +50,6 @@ pub struct Outcome {
 
 /// The verdict and main figures of a run, small enough to keep for every seed.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Summary {
     /// The seed.
     pub seed: u64,

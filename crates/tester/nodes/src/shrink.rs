@@ -9,7 +9,6 @@ const ATTEMPTS_MAX: usize = 40;
 
 /// The simplest test found that fails in the same way.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Shrunk {
     /// Its outcome.
     pub outcome: Outcome,

@@ -10,7 +10,6 @@ use crate::{Episode, Error, Nemesis, episode, system};
 
 /// Everything that decides a run, apart from the program.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Test {
     /// Parameters of the [`system`] as text, by name.
     pub params: Vec<(String, String)>,

@@ -29,7 +29,6 @@ use parts::Part;
 
 /// Whether an article may show solutions.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Solutions {
     /// The article shows the solutions of goals, and any that the lesson has for its exercises.
     Shown,

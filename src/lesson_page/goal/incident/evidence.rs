@@ -253,7 +253,7 @@ impl ConsoleView<'_> {
             let level = match line.level() {
                 Level::Error => "error",
                 Level::Warning => "warning",
-                _ => "info",
+                Level::Info => "info",
             };
             el("li")
                 .set("data-level", level)

@@ -28,7 +28,6 @@ pub enum Status {
 
 /// A request of the workload.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Request {
     /// The sender.
     pub client: NodeId,
@@ -54,7 +53,6 @@ pub struct Request {
 
 /// An anomaly, with its evidence.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Finding {
     /// Its name, such as "Lost write". It is the same for every anomaly of a kind.
     pub name: String,
@@ -66,7 +64,6 @@ pub struct Finding {
 
 /// The clients' history, and the checker's verdict on it.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Results {
     /// The verdict.
     pub validity: Validity,

@@ -9,7 +9,6 @@ use super::{Bully, leaders};
 
 /// The election of a leader after a period without one.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Takeover {
     /// The ID of the node that took office.
     pub leader: u32,
@@ -91,7 +90,6 @@ fn is_settled(world: &World<Node>) -> bool {
 
 /// A summary of the run's leadership.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Summary {
     /// The ID of the highest node that leads now.
     pub leader: Option<u32>,

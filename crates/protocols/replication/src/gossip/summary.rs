@@ -8,7 +8,6 @@ use super::{Gossip, Progress};
 
 /// How the last update has spread.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Summary {
     /// How far it has spread.
     pub progress: Progress,

@@ -6,7 +6,6 @@ use super::Quorum;
 
 /// Measurements of a run beyond its metrics.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Summary {
     /// The reads and the writes that have neither succeeded nor failed, although a healthy network
     /// would have answered them by now.

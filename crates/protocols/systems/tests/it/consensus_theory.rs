@@ -14,7 +14,11 @@ fn only_an_undisturbed_follower_read_takes_one_round_trip() {
         ("reads=leader", None),
     ] {
         let lab = play::<Kv>(set, "", "40s", 1);
-        let conditions = Conditions::new(lab.values(), &[], lab.now());
+        let conditions = Conditions {
+            values: lab.values(),
+            commands: &[],
+            until: lab.now(),
+        };
         let predicted = predict("kv", "read_ms", &conditions).map(|found| found.value);
         assert_eq!(predicted, expected, "{set}");
         let measured = number(&lab, "read_ms");

@@ -22,7 +22,11 @@ fn predicted(lab: &Lab, metric: &str) -> Option<f64> {
     for command in lab.commands() {
         commands.push((command.at.as_nanos(), command.text.to_string()));
     }
-    let conditions = Conditions::new(lab.values(), &commands, lab.now());
+    let conditions = Conditions {
+        values: lab.values(),
+        commands: &commands,
+        until: lab.now(),
+    };
     predict(lab.info().name, metric, &conditions).map(|found| found.value)
 }
 

@@ -27,7 +27,11 @@ impl Point {
     }
 
     fn theory(&self, metric: &str) -> Option<f64> {
-        let conditions = Conditions::new(&self.values, &[], self.until);
+        let conditions = Conditions {
+            values: &self.values,
+            commands: &[],
+            until: self.until,
+        };
         Some(predict(self.system, metric, &conditions)?.value)
     }
 
@@ -176,7 +180,11 @@ fn formulas_predict_nothing_where_their_assumptions_fail() {
         let point = Point::new(system, base, 60);
         assert!(point.theory(metric).is_some(), "{system}");
         let commands = [(0, "loss 50".to_owned())];
-        let disturbed = Conditions::new(&point.values, &commands, point.until);
+        let disturbed = Conditions {
+            values: &point.values,
+            commands: &commands,
+            until: point.until,
+        };
         assert_eq!(predict(system, metric, &disturbed), None);
         for set in departures {
             assert_eq!(

@@ -10,7 +10,6 @@ use super::Lab;
 /// When and why a run ended early. Its metrics then describe only the time before the failure,
 /// and look healthy unless this is shown with them.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct EarlyEnd {
     /// When the run ended, which is its real length.
     pub at: Time,

@@ -8,7 +8,6 @@ use crate::incidents::Shift;
 
 /// How serious a line is, by its first word.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-#[non_exhaustive]
 pub enum Level {
     /// Any other line.
     Info,
@@ -20,7 +19,6 @@ pub enum Level {
 
 /// A line that a node has logged, once or several times in a row.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LogLine {
     /// When it was last logged, or rather when the monitoring collected it.
     pub at: Time,

@@ -335,9 +335,11 @@ fn buttons_act_as_written_on_a_lessons_opening() {
 #[test]
 fn figures_and_sweeps_follow_the_size_of_the_cluster() {
     let session = bully_crash();
-    let mut figure = Figure::default();
-    figure.run = session.run();
-    figure.param = "nodes".into();
+    let figure = Figure {
+        run: session.run(),
+        param: "nodes".into(),
+        ..Figure::default()
+    };
     let shown = figure.open(session.system(), Some("3")).unwrap();
     assert_eq!(timeline(&shown, 0), "crash 3; restart 3");
 

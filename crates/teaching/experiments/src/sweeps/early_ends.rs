@@ -24,7 +24,6 @@ pub(crate) fn format_time_range(times: impl Iterator<Item = Time> + Clone) -> Op
 
 /// One of many runs that gave no complete result, as JSON has it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Unfinished {
     /// The run's seed.
     pub seed: u64,

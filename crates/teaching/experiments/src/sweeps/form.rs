@@ -29,7 +29,6 @@ const TIME_AFTER_LAST_COMMAND: Span = Span::from_secs(2);
 
 /// A field of the [`Form`].
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-#[non_exhaustive]
 pub enum Field {
     /// The metric that is plotted.
     Metric,

@@ -90,7 +90,6 @@ pub struct AxisStyle {
 
 /// A sweep that takes the stage during a lesson's step.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct StepSweep {
     /// The step's id.
     pub step: String,

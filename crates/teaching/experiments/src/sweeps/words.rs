@@ -14,7 +14,6 @@ const MAX_CHOICE_LABEL: usize = 24;
 
 /// A value of the horizontal axis.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Stop {
     /// Its place on the chart's axis.
     pub x: f64,

@@ -28,7 +28,6 @@ const TITLE_HEIGHT: f32 = 26.0;
 
 /// The screens for which a figure is laid out.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-#[non_exhaustive]
 pub enum Width {
     /// A laptop, or paper.
     Wide,
@@ -51,7 +50,6 @@ impl Width {
 
 /// A figure in an article: its run, and which parts of that run are drawn.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Figure {
     /// The run, at the moment that the text describes.
     pub run: Run,

@@ -49,7 +49,6 @@ fn describe(kind: EventKind) -> String {
         EventKind::Stderr(bytes) => format!("err {}", String::from_utf8_lossy(&bytes)),
         EventKind::Exited(how) => how,
         EventKind::Failed(mistake) => format!("{:?}: {mistake}", mistake.kind),
-        other => panic!("{other:?}"),
     }
 }
 

@@ -267,9 +267,11 @@ impl Illustrator<'_> {
 /// The system as a goal begins, in HTML; none if it is hard to read or heavy to download.
 fn starting_picture(goal: &Goal, session: &Session) -> Option<String> {
     let views = views(session);
-    let mut figure = Figure::default();
-    figure.mechanisms = vec![session.followed_pane()];
-    figure.hidden = session.focus_during(goal).hidden;
+    let mut figure = Figure {
+        mechanisms: vec![session.followed_pane()],
+        hidden: session.focus_during(goal).hidden,
+        ..Figure::default()
+    };
     let mut fits = |width| fit(&mut figure, &views, width, Some(GOAL_HEIGHT)).is_empty();
     if !Width::ALL.into_iter().all(&mut fits) {
         return None;

@@ -69,6 +69,8 @@ pub(crate) struct Refusal {
     advised: Option<Advised>,
     /// The index of the key that was being hashed.
     key: Option<usize>,
+    /// The call returned, but its value is not a hash.
+    is_bad_value: bool,
 }
 
 impl Refusal {
@@ -78,6 +80,7 @@ impl Refusal {
             fault: advised.untried(),
             advised: Some(advised),
             key: None,
+            is_bad_value: false,
         })
     }
 }
@@ -88,6 +91,7 @@ impl From<CodeError> for Box<Refusal> {
             fault,
             advised: None,
             key: None,
+            is_bad_value: false,
         })
     }
 }
@@ -145,8 +149,8 @@ impl HashRunner<'_> {
             None => refusal.fault,
         };
         match key {
-            Some(key) => mention_key(key, fault),
-            None => fault,
+            Some(key) if refusal.is_bad_value || !fault.trace.is_empty() => mention_key(key, fault),
+            _ => fault,
         }
     }
 
@@ -175,11 +179,14 @@ impl HashRunner<'_> {
         recorder.set_clock(start);
         let random = Stream::derive(options.seed, Purpose::Code, 0);
         let mut latest = None;
+        let mut is_bad_value = false;
         let hashes = recorder.load(random, Names::new()).and_then(|loaded| {
             let hash = |(index, key): (usize, &String)| {
                 latest = Some(index);
                 let value = loaded.ask_about(HASH, key)?;
-                (self.read)(&value, &excerpt(key)).map_err(|why| recorder.refusal(HASH, &why))
+                let hash = (self.read)(&value, &excerpt(key));
+                is_bad_value = hash.is_err();
+                hash.map_err(|why| recorder.refusal(HASH, &why))
             };
             keys.iter().enumerate().map(hash).collect()
         });
@@ -194,6 +201,7 @@ impl HashRunner<'_> {
                 fault: CodeError { printed, ..error },
                 advised: recorder.take_advice().map(|(advised, _)| advised),
                 key: latest,
+                is_bad_value,
             })),
         }
     }
@@ -297,8 +305,7 @@ fn excerpt(key: &str) -> Cow<'_, str> {
 /// Adds the key to an error that depends on it, unless the message has it already.
 fn mention_key(key: &str, mut fault: CodeError) -> CodeError {
     let call = format!("hash({:?})", excerpt(key));
-    let was_called = !fault.trace.is_empty() || fault.message.contains("too big");
-    if was_called && !fault.message.contains(&call) {
+    if !fault.message.contains(&call) {
         fault.message = format!("{} This happened in {call}", with_stop(&fault.message));
     }
     fault

@@ -242,8 +242,7 @@ impl Loaded {
             total.set(total.get().saturating_add(data::size(&answer)));
             if total.get() > meter::limit(|limits| limits.memory_bytes) {
                 let message = format!(
-                    "the return values of {function} {}",
-                    messages::TOO_MUCH_RETURNED
+                    "the return values of {function} use too much memory: return less data"
                 );
                 let error = shared.code.fault_at(function, Kind::Limit, message);
                 return Err(error.caused_by(ErrorCause::TapeSize));

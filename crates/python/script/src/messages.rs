@@ -8,7 +8,7 @@ mod syntax;
 mod values;
 
 pub use advised::{ADD_RETURN, Advised, Clues};
-pub use exceeded::{Exceeded, TOO_MUCH_RETURNED};
+pub use exceeded::Exceeded;
 pub use runtime::{NEVER_AWAITED, exception, tripped, undefined};
 pub use syntax::{compile_error, parse_error};
 

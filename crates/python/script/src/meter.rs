@@ -27,10 +27,7 @@ const LINE_CHARS_MAX: usize = 500;
 
 const TOO_MANY_STEPS: &str =
     "this takes too many steps: is there an infinite loop? Exit it with break, or loop fewer times";
-/// The messages, or their prefixes, by which [`Exceeded`](crate::Exceeded) recognises a limit.
-pub const TOO_MANY_STEPS_IN_ALL: &str = "this takes too many steps: the limit for a whole run is";
-pub const TOO_MUCH_MEMORY: &str = "this exceeds the memory limit of";
-pub const OUT_OF_TIME: &str = "stopped: the time limit was reached";
+const OUT_OF_TIME: &str = "stopped: the time limit was reached";
 const TOO_DEEP: &str = "RecursionError: too many nested calls: is there infinite recursion?";
 
 /// The limit that a program exceeded, and where.
@@ -421,7 +418,10 @@ fn exceeded_steps() -> (ErrorCause, String) {
         if state.deadline == max_steps && allowed < max_steps.min(state.limits.question_steps) / 2 {
             (
                 ErrorCause::RunSteps,
-                format!("{TOO_MANY_STEPS_IN_ALL} {}", grouped(max_steps)),
+                format!(
+                    "this takes too many steps: the limit for a whole run is {}",
+                    grouped(max_steps)
+                ),
             )
         } else {
             (ErrorCause::CallSteps, TOO_MANY_STEPS.to_owned())
@@ -437,7 +437,9 @@ pub fn memory_message() -> String {
             .map(|state| state.limits.memory_bytes >> 20)
     });
     let megabytes = megabytes.unwrap_or_default();
-    format!("{TOO_MUCH_MEMORY} {megabytes} MB: keep fewer or smaller lists and strings")
+    format!(
+        "this exceeds the memory limit of {megabytes} MB: keep fewer or smaller lists and strings"
+    )
 }
 
 fn out_of_memory(vm: &VirtualMachine) -> PyBaseExceptionRef {

@@ -2,12 +2,7 @@
 
 use std::fmt;
 
-use faultline_run::{ErrorCause, ProgramError};
-
-use crate::{drive, meter};
-
-/// How the message ends when the results that a run keeps no longer fit.
-pub const TOO_MUCH_RETURNED: &str = "use too much memory: return less data";
+use faultline_run::ErrorCause;
 
 /// A limit on a whole run, as opposed to one call or one value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,17 +29,6 @@ impl Exceeded {
             | ErrorCause::Engine
             | ErrorCause::CallSteps
             | ErrorCause::Runaway => None,
-        }
-    }
-
-    /// The limit that an error's message reports, for callers that have nothing else to go by.
-    pub fn by(error: &ProgramError) -> Option<Self> {
-        match error.message.as_str() {
-            meter::OUT_OF_TIME => Some(Self::Time),
-            text if text.starts_with(meter::TOO_MANY_STEPS_IN_ALL) => Some(Self::Steps),
-            text if text.starts_with(meter::TOO_MUCH_MEMORY) => Some(Self::Memory),
-            text if text.ends_with(TOO_MUCH_RETURNED) => Some(Self::Memory),
-            text => (text == drive::too_many_events()).then_some(Self::Events),
         }
     }
 }

@@ -394,10 +394,10 @@ fn a_run_that_uses_up_its_steps_in_many_calls_is_not_blamed_on_a_loop() {
             .ends_with("the limit for a whole run is 10,000"),
         "{error}"
     );
-    assert_eq!(Exceeded::by(&error.into()), Some(Exceeded::Steps));
+    assert_eq!(Exceeded::of(error.cause), Some(Exceeded::Steps));
     let endless = run(&body("while True:\n    pass"), &limits).0.unwrap_err();
     assert!(endless.message.contains("infinite loop"), "{endless}");
-    assert_eq!(Exceeded::by(&endless.into()), None);
+    assert_eq!(Exceeded::of(endless.cause), None);
 }
 
 #[test]

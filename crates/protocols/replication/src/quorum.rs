@@ -97,6 +97,14 @@ const VALUE_CHARS_MAX: usize = 40;
 /// The most requests, crashes and restarts that the text output lists.
 const STEPS_MAX: usize = 24;
 
+/// The subject of a paragraph in the text output.
+#[derive(Clone, Copy, PartialEq)]
+enum StepKind {
+    Request,
+    Crash,
+    Restart,
+}
+
 /// The quorum system, and the history that its views and metrics need.
 #[derive(Clone)]
 pub struct Quorum {
@@ -116,7 +124,7 @@ pub struct Quorum {
     /// Reads that missed no acknowledged write, but returned an older version than an earlier read.
     non_monotonic_reads: u64,
     /// The text output's lines about crashes and restarts.
-    crashes: Latest<String>,
+    crashes: Latest<(StepKind, String)>,
     /// The nodes that were down after the previous event.
     down: Vec<NodeId>,
     /// The request that the writer, and Bob, had last decided after the previous event.
@@ -317,7 +325,12 @@ impl Quorum {
                 node => format!("NODE {node}"),
             };
             let line = format!("\n--- {heading} {name} ---\n");
-            self.crashes.record(world.now(), line);
+            let kind = if is_down {
+                StepKind::Crash
+            } else {
+                StepKind::Restart
+            };
+            self.crashes.record(world.now(), (kind, line));
             self.down.retain(|node| *node != id);
             self.down.extend(is_down.then_some(id));
         }
@@ -581,22 +594,19 @@ impl System for Quorum {
         let system = &run.system;
         let requests = run
             .log()
-            .map(|(at, _, request)| (*at, system.format_request(request)));
-        let mut steps: Vec<(Time, String)> =
-            requests.chain(system.crashes.iter().cloned()).collect();
+            .map(|(at, _, request)| (*at, (StepKind::Request, system.format_request(request))));
+        let mut steps: Vec<_> = requests.chain(system.crashes.iter().cloned()).collect();
         steps.sort_by_key(|(at, _)| *at);
         let listed_steps = &steps[steps.len().saturating_sub(STEPS_MAX)..];
-        let is_request = |(_, text): &&(Time, String)| !text.starts_with('\n');
-        let requests = listed_steps.iter().filter(is_request).count() as u64;
-        let begins_with_crash = listed_steps
-            .first()
-            .is_some_and(|(_, text)| text.starts_with("\n--- 💥"));
+        let mut kinds = listed_steps.iter().map(|(_, (kind, _))| *kind).peekable();
+        let begins_with_crash = kinds.peek() == Some(&StepKind::Crash);
+        let requests = kinds.filter(|kind| *kind == StepKind::Request).count() as u64;
         let mut out = match run.counter("closed") - requests {
             0 if begins_with_crash => String::new(),
             0 => "--- SYSTEM HEALTHY ---\n".into(),
             earlier => format!("... {} earlier operations ...\n", grouped(earlier)),
         };
-        out.extend(listed_steps.iter().map(|(_, text)| &**text));
+        out.extend(listed_steps.iter().map(|(_, (_, text))| &**text));
         out = out.trim_start().into();
         if run.config().scenario == Scenario::Guide {
             return out;

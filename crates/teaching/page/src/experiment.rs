@@ -12,6 +12,7 @@ use faultline_run::{Panes, Run};
 use faultline_session::{MAX_END, Session};
 use faultline_sim::{Span, Time};
 use faultline_systems::Value;
+use faultline_systems::commands::Words;
 use faultline_view::arrangement::Shown;
 
 use crate::panel::Panel;
@@ -219,7 +220,7 @@ impl LessonState {
             let mut scripted = scenarios.flat_map(|scenario| scenario.commands);
             scripted.any(|(millis, other)| {
                 Time::from_millis(*millis).as_nanos() == at
-                    && other.split(' ').next() == text.split(' ').next()
+                    && Words::split(other).verb() == Words::split(text).verb()
             })
         };
         let commands = session.edits().commands.into_iter();

@@ -277,7 +277,10 @@ impl Spread {
             _ => (&*self.rule, pen.small(Tone::Muted)),
         };
         let at = Point::new(title.right() + 0.7 * unit, at.y + 0.15 * unit);
-        let short = note.split(" in ").next().unwrap_or_default();
+        let short = match self.progress {
+            Progress::Complete => "converged",
+            _ => note,
+        };
         pen.text_within(
             &[note, short, ""],
             at,

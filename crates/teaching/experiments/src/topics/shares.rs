@@ -52,7 +52,7 @@ impl Share {
 /// The verb of the command that the reader has added to a run in progress, if that is the change.
 pub(super) fn added_verb<'a>(runs: &Runs<'a>) -> Option<&'a str> {
     match runs.cause? {
-        Cause::Added(command, ..) if command.at > 0 => command.text.split(' ').next(),
+        Cause::Added(command, ..) if command.at > 0 => Some(command.words().verb()),
         _ => None,
     }
 }

@@ -1,5 +1,6 @@
 //! A trace entry as a row: its cells, and the kinds to choose among.
 
+use faultline_sim::MessageAction;
 use faultline_systems::LogEntry;
 
 use crate::clock;
@@ -86,9 +87,11 @@ pub fn cells(entry: &LogEntry) -> [String; 7] {
         (Some(id), None) => id.to_string(),
         _ => String::new(),
     };
-    let mut details = match entry.label.strip_prefix("until ") {
-        Some(arrival) => format!("until {}", clock::abridged(arrival)),
-        None => entry.label.to_string(),
+    let mut details = match entry.arrives {
+        Some(arrival) if entry.kind == "delayed" && arrival != MessageAction::HELD_UNTIL => {
+            format!("until {}", clock::abridged(&arrival.to_string()))
+        }
+        _ => entry.label.to_string(),
     };
     for (name, value) in &entry.fields {
         details.push_str(if details.is_empty() { "" } else { " · " });

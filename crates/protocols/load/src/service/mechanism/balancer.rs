@@ -148,15 +148,20 @@ impl Routing {
 
     /// The latest decision, such as "picked server 7 over 31".
     pub fn decision(&self, lanes: &[Lane]) -> Option<String> {
-        let chosen = self.chosen?;
+        let choice = self.choice(lanes)?;
         let mut entries = self.entries.iter().enumerate();
-        let runner_up = entries.position(|(lane, entry)| entry.is_candidate && lane != chosen);
-        let name = &lanes[chosen].name;
+        let runner_up =
+            entries.position(|(lane, entry)| entry.is_candidate && Some(lane) != self.chosen);
         Some(match runner_up {
-            _ if self.is_next => format!("will pick server {name}"),
-            Some(runner_up) => format!("picked server {name} over {}", lanes[runner_up].name),
-            None => format!("picked server {name}"),
+            Some(runner_up) if !self.is_next => format!("{choice} over {}", lanes[runner_up].name),
+            _ => choice,
         })
+    }
+
+    /// The decision without the server that lost.
+    pub fn choice(&self, lanes: &[Lane]) -> Option<String> {
+        let verb = if self.is_next { "will pick" } else { "picked" };
+        Some(format!("{verb} server {}", lanes[self.chosen?].name))
     }
 
     pub fn describe(&self, lanes: &[Lane]) -> Vec<String> {

@@ -121,8 +121,8 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         let at = hub.moved(unit * 3.3, unit * 0.5);
         // The short wording keeps the word "server", because bare numbers would be read as queue
         // lengths.
-        let brief = decision.split(" over ").next().unwrap_or_default();
-        let wordings = [&*decision, brief, ""];
+        let brief = routing.choice(&flow.lanes).unwrap_or_default();
+        let wordings = [&*decision, &brief, ""];
         pen.text_within(&wordings, at, pen.small(Tone::Ink), below.right() - at.x);
     }
 }

@@ -58,7 +58,7 @@ fn harms(runs: &Runs) -> Vec<Finding> {
             format!("{{{name}}} {many}{{instead of {name}}}")
         };
         if *name == "refused" {
-            clause += why_rejected(now);
+            clause += Rejection::of(now).map_or("", Rejection::clause);
         }
         clauses.push(Rank::Harm.says(clause));
     }
@@ -73,16 +73,33 @@ fn harms(runs: &Runs) -> Vec<Finding> {
     clauses
 }
 
-fn why_rejected(now: &Figures) -> &'static str {
-    let has_lost_all = now.number("servers_removed") >= now.number("servers");
-    match now.number("refused_by_balancer") {
-        0.0 if now.number("active_max") >= now.number("param.queue_limit") => {
-            ", because a server is full"
+/// The reason why requests were rejected.
+#[derive(Clone, Copy, PartialEq)]
+enum Rejection {
+    FullServer,
+    AllRemoved,
+}
+
+impl Rejection {
+    /// The reason, if the figures leave only one.
+    fn of(now: &Figures) -> Option<Self> {
+        let has_lost_all = now.number("servers_removed") >= now.number("servers");
+        match now.number("refused_by_balancer") {
+            0.0 if now.number("active_max") >= now.number("param.queue_limit") => {
+                Some(Self::FullServer)
+            }
+            count if count == now.number("refused") && has_lost_all => Some(Self::AllRemoved),
+            _ => None,
         }
-        count if count == now.number("refused") && has_lost_all => {
-            ", because the health checks remove {servers|1: the only|every} server"
+    }
+
+    fn clause(self) -> &'static str {
+        match self {
+            Self::FullServer => ", because a server is full",
+            Self::AllRemoved => {
+                ", because the health checks remove {servers|1: the only|every} server"
+            }
         }
-        _ => "",
     }
 }
 
@@ -176,7 +193,7 @@ fn longest_queue(runs: &Runs) -> String {
 /// The servers that the health checks took out of service.
 fn removals(runs: &Runs) -> Option<String> {
     let now = runs.now;
-    let is_told = why_rejected(now).contains("health") && now.has("refused");
+    let is_told = Rejection::of(now) == Some(Rejection::AllRemoved) && now.has("refused");
     if !now.has("servers_removed") || !runs.may_follow("servers_removed") || is_told {
         return None;
     }

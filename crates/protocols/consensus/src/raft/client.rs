@@ -7,7 +7,7 @@ use faultline_runtime::traffic::live::NEVER;
 use faultline_sim::{NodeId, OperationId, Outbox, Span, Time, TimerId};
 use faultline_view::Label;
 
-use super::process::{Answer, ClientRequest, Message, Node, Reads, Settings, Timer};
+use super::process::{Answer, ClientRequest, Line, Message, Node, Reads, Settings, Timer};
 use super::state_machine::{Request, hash};
 
 /// The linearizability checker sees the chat's public messages as the value of one key, which has
@@ -22,9 +22,6 @@ const WAITING_MAX: usize = 100;
 /// A test that takes longer has failed.
 const TEST_TIMEOUT: Span = Span::from_secs(10);
 
-/// The lines that the client logs at the end of a test.
-pub const TEST_PASSED: &str = "Test passed.";
-pub const TEST_FAILED: &str = "Test failed.";
 /// If the interval between the client's automatic requests is at least this long, the stage treats
 /// it as idle.
 pub const IDLE: Span = Span::from_secs(60);
@@ -348,12 +345,12 @@ impl Client {
         }
         self.has_accounts |= has_passed;
         self.passed += u32::from(has_passed);
-        let (line, counter) = if has_passed {
-            (TEST_PASSED, "tests_passed")
+        let counter = if has_passed {
+            "tests_passed"
         } else {
-            (TEST_FAILED, "tests_failed")
+            "tests_failed"
         };
-        out.log(line);
+        out.log(Line::Tested { has_passed });
         out.count(counter, 1);
     }
 

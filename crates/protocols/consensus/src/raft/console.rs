@@ -10,7 +10,7 @@ use faultline_view::Label;
 use super::commands::CHAT_VERBS;
 use super::demo::{self, Machine};
 use super::local_writes::{LocalWrite, WriteOutcome};
-use super::process::{CLIENT, Node, NodeCommand};
+use super::process::{Answer, CLIENT, Line, Node, NodeCommand};
 use super::server::FIRST_LEADER;
 use super::{Raft, leaders, nodes};
 
@@ -75,7 +75,7 @@ fn chat(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
         let by_client = run
             .log_after(since)
             .filter(|(_, author, _)| *author == CLIENT);
-        let lines: Vec<&str> = by_client.map(|(.., line)| &**line).collect();
+        let lines: Vec<String> = by_client.map(|(.., line)| line.to_string()).collect();
         lines.join("\n")
     }))
 }
@@ -106,9 +106,14 @@ fn say(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
 }
 
 /// Whether a line of a node's log answers a write.
-fn is_response(line: &str) -> bool {
-    let prefixes = ["added", "Not the leader", "Leadership is being transferred"];
-    prefixes.iter().any(|prefix| line.starts_with(prefix))
+fn is_response(line: &Line) -> bool {
+    let Line::Answer(answer) = line else {
+        return false;
+    };
+    matches!(
+        **answer,
+        Answer::Done(_) | Answer::NotLeader(_) | Answer::Transferring(_)
+    )
 }
 
 fn describe_outcome(write: &LocalWrite) -> String {

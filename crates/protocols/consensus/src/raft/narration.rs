@@ -6,10 +6,9 @@ use faultline_runtime::{Scene, System};
 use faultline_sim::{Entry, Kind};
 
 use super::Raft;
-use super::client::{TEST_FAILED, TEST_PASSED};
 use super::local_writes::WriteOutcome;
 use super::log::Update;
-use super::process::Node;
+use super::process::{Line, Node};
 use super::state_machine::Request;
 use crate::past::{Events, first_field};
 
@@ -17,9 +16,13 @@ use crate::past::{Events, first_field};
 const MAX_QUOTE_CHARS: usize = 20;
 
 pub(super) fn latest_events(run: &Scene<Raft>, count: usize) -> Events {
-    let mut events = run.narrate_log(count, |_, line| match &**line {
-        TEST_PASSED => Some("Alice's message reaches Bob, so the test passes.".into()),
-        TEST_FAILED => Some("Alice cannot send her message, so the test fails.".into()),
+    let mut events = run.narrate_log(count, |_, line| match line {
+        Line::Tested { has_passed: true } => {
+            Some("Alice's message reaches Bob, so the test passes.".into())
+        }
+        Line::Tested { has_passed: false } => {
+            Some("Alice cannot send her message, so the test fails.".into())
+        }
         _ => None,
     });
     events.extend(lost_writes(run));

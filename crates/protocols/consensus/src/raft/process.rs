@@ -2,6 +2,7 @@
 //! and clients.
 
 use std::fmt::{self, Display};
+use std::rc::Rc;
 
 use faultline_derive::{Choice, Params, Payload};
 use faultline_runtime::{Preset, SharedVec, Value};
@@ -264,6 +265,40 @@ impl Display for Answer {
     }
 }
 
+/// A line that a node logs.
+#[derive(Clone, Debug)]
+pub enum Line {
+    /// The answer to a request that a user made directly at this server.
+    Answer(Rc<Answer>),
+    /// The result of the chat test.
+    Tested { has_passed: bool },
+    /// Any other line.
+    Text(Label),
+}
+
+impl From<&str> for Line {
+    fn from(text: &str) -> Self {
+        Self::Text(text.into())
+    }
+}
+
+impl From<String> for Line {
+    fn from(text: String) -> Self {
+        Self::Text(text.into())
+    }
+}
+
+impl Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Answer(answer) => answer.fmt(f),
+            Self::Tested { has_passed: true } => f.write_str("Test passed."),
+            Self::Tested { has_passed: false } => f.write_str("Test failed."),
+            Self::Text(text) => f.write_str(text),
+        }
+    }
+}
+
 /// The timers of servers and clients.
 #[derive(Clone, Debug, Payload)]
 pub enum Timer {
@@ -335,7 +370,7 @@ impl Process for Node {
     type Timer = Timer;
     type Disk = Disk;
     type Command = NodeCommand;
-    type Line = Label;
+    type Line = Line;
 
     fn boot(settings: &Settings, id: NodeId) -> Self {
         match settings.client(id) {
@@ -397,7 +432,7 @@ impl Process for Node {
             (Self::Client(client), NodeCommand::Ask { ask }) => client.ask(ask, true, out),
             (Self::Client(client), NodeCommand::Test) => client.test(out),
             (Self::Client(client), NodeCommand::Rate) => client.follow_rate(out),
-            (Self::Client(_), NodeCommand::Show { line }) => out.log(line),
+            (Self::Client(_), NodeCommand::Show { line }) => out.log(Line::Text(line)),
             _ => {}
         }
         self.assert_invariants(prior, out);

@@ -1,11 +1,13 @@
 //! Client requests (section 8), and reads that bypass the log (section 6.4 of the dissertation).
 
+use std::rc::Rc;
+
 use faultline_sim::{NodeId, Time};
 
 use super::{Out, Role, Server};
 use crate::raft::client::Operation;
 use crate::raft::log::{Entry, Update};
-use crate::raft::process::{Answer, ClientRequest, Message, Reads, Rule};
+use crate::raft::process::{Answer, ClientRequest, Line, Message, Reads, Rule};
 
 /// A read that waits until the leader has confirmed that it still leads (read index).
 #[derive(Clone, Debug)]
@@ -183,7 +185,7 @@ impl Server {
             .position(|(pending, _)| *pending == number);
         if let Some(position) = position {
             self.local_requests.remove(position).1.end(answer, out);
-            out.log(answer.to_string());
+            out.log(Line::Answer(Rc::new(answer.clone())));
         }
     }
 }

@@ -16,14 +16,6 @@ use crate::{CommandError, Lab, Scene, System};
 pub use guide::{Endpoint, Guide, Script};
 pub use http::{HttpRequest, is_local, json_string};
 
-/// The last line of a [live](Prints::Live) screen that has no results yet. While this line is
-/// showing, the terminal does not move on to the next command.
-pub const WAITING: &str = "Waiting for the first response...";
-
-/// The last sentence of an [answer](Prints::Answer) whose outcome is still open. The terminal waits
-/// for the outcome, and reports it even if it comes after later commands.
-pub const UNDECIDED: &str = "The outcome is not known yet.";
-
 /// The number of lines on a program's screen.
 const SCREEN_LINES: usize = 24;
 
@@ -48,8 +40,29 @@ pub struct Typed {
     pub prints: Prints,
 }
 
+/// A command line's output at one moment.
+#[derive(Clone, Debug, Default)]
+pub struct Output {
+    /// The text on the terminal.
+    pub text: String,
+    /// Whether the result is still to come, so that the terminal waits for it. A
+    /// [live](Prints::Live) screen is pending until it has its first result. An
+    /// [answer](Prints::Answer) is pending while its outcome is open, and the terminal reports that
+    /// outcome even if it comes after later commands.
+    pub is_pending: bool,
+}
+
+impl From<String> for Output {
+    fn from(text: String) -> Self {
+        Self {
+            text,
+            is_pending: false,
+        }
+    }
+}
+
 /// Computes terminal output from a run.
-pub type Read = Rc<dyn Fn(&Lab) -> String>;
+pub type Read = Rc<dyn Fn(&Lab) -> Output>;
 
 /// A command line's output.
 #[derive(Clone)]
@@ -65,6 +78,13 @@ pub enum Prints {
     /// Replaces the run on the stage with a new one, which has a pane for each of these values of
     /// this parameter, and prints the new run's text output.
     Experiment(&'static str, &'static [&'static str]),
+}
+
+impl Prints {
+    /// A [live](Self::Live) screen, and the command that stops its program.
+    pub fn live<T: Into<Output>>(read: impl Fn(&Lab) -> T + 'static, stop: Option<String>) -> Self {
+        Self::Live(Rc::new(move |lab| read(lab).into()), stop)
+    }
 }
 
 /// The result of interpreting a command line; `None` if the system does not recognise it.
@@ -98,22 +118,22 @@ impl Typed {
     }
 
     /// Shows output that is recomputed as the run advances.
-    pub fn live(read: impl Fn(&Lab) -> String + 'static) -> Self {
+    pub fn live<T: Into<Output>>(read: impl Fn(&Lab) -> T + 'static) -> Self {
         Self {
-            prints: Prints::Live(Rc::new(read), None),
+            prints: Prints::live(read, None),
             ..Self::text("")
         }
     }
 
     /// Places commands, and prints this once they are answered.
-    pub fn answer(
+    pub fn answer<T: Into<Output>>(
         commands: impl IntoIterator<Item = String>,
-        read: impl Fn(&Lab) -> String + 'static,
+        read: impl Fn(&Lab) -> T + 'static,
     ) -> Self {
         Self {
             set: Vec::new(),
             commands: commands.into_iter().collect(),
-            prints: Prints::Answer(Rc::new(read)),
+            prints: Prints::Answer(Rc::new(move |lab| read(lab).into())),
         }
     }
 

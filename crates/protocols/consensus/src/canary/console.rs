@@ -136,10 +136,7 @@ fn start(run: &Scene<Canary>, node: NodeId) -> Typed {
         lines.collect::<Vec<_>>().join("\n")
     };
     Typed {
-        prints: Prints::Live(
-            std::rc::Rc::new(read),
-            Some(format!("crash {}", run.name(node))),
-        ),
+        prints: Prints::live(read, Some(format!("crash {}", run.name(node)))),
         ..Typed::starts(run, node, "")
     }
 }

@@ -2,7 +2,7 @@
 //! was written for real machines.
 
 use faultline_runtime::commands::Names;
-use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Prints, Script, Typed, UNDECIDED};
+use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Output, Prints, Script, Typed};
 use faultline_runtime::{CommandError, Lab, Scene};
 use faultline_sim::{Fault, NodeId, Status};
 use faultline_view::Label;
@@ -89,18 +89,19 @@ fn say(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
         let run = lab.scene::<Raft>();
         let mut writes = run.system.local_writes.newest_first();
         let Some(write) = writes.find(|write| write.at == now) else {
-            return String::new();
+            return Output::default();
         };
         // A node that was paused may turn the write down when it resumes.
         let mut lines = run
             .log_after(since)
             .filter(|(_, author, _)| *author == write.node);
         match lines.find(|(.., line)| is_response(line)) {
-            Some((.., line)) if write.index().is_none() => format!("{}: {line}", write.node),
-            _ if write.outcome == WriteOutcome::Uncommitted => {
-                format!("{} {UNDECIDED}", describe_outcome(write))
-            }
-            _ => describe_outcome(write),
+            Some((.., line)) if write.index().is_none() => format!("{}: {line}", write.node).into(),
+            _ if write.outcome == WriteOutcome::Uncommitted => Output {
+                text: format!("{} The outcome is not known yet.", describe_outcome(write)),
+                is_pending: true,
+            },
+            _ => describe_outcome(write).into(),
         }
     }))
 }

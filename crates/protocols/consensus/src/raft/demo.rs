@@ -5,7 +5,6 @@
 //! and *Undo* restore it.
 
 use std::fmt::{self, Display};
-use std::rc::Rc;
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::listed;
@@ -168,7 +167,7 @@ pub fn start(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     Ok(Typed {
         set,
         commands,
-        prints: Prints::Live(Rc::new(screen), Some(format!("{EXIT} {machine}"))),
+        prints: Prints::live(screen, Some(format!("{EXIT} {machine}"))),
     })
 }
 

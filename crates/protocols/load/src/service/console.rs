@@ -7,7 +7,7 @@ use std::fmt::Write;
 
 use faultline_runtime::text::excerpt;
 use faultline_runtime::typed::{
-    CommandLine, Endpoint, Guide, HttpRequest, Prints, Script, Typed, WAITING, is_local,
+    CommandLine, Endpoint, Guide, HttpRequest, Output, Prints, Script, Typed, is_local,
 };
 use faultline_runtime::{CommandError, Lab, System};
 use faultline_sim::{NodeId, Time};
@@ -184,18 +184,15 @@ fn requests(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     Ok(Typed {
         set: Vec::new(),
         commands: vec![command],
-        prints: Prints::Live(
-            std::rc::Rc::new(move |lab| screen(lab, since)),
-            Some("requests 0".into()),
-        ),
+        prints: Prints::live(move |lab| screen(lab, since), Some("requests 0".into())),
     })
 }
 
 /// The output of the guide's client.
-fn screen(lab: &Lab, since: Time) -> String {
+fn screen(lab: &Lab, since: Time) -> Output {
     let run = lab.scene::<Service>();
     let (settings, Some((threads, to))) = (run.config(), client(run).manual_batches()) else {
-        return String::new();
+        return Output::default();
     };
     let mut out = format!("🚀 Starting Client with {threads} threads.\n");
     let servers = run.node_count() - settings.first_server().0;
@@ -215,11 +212,15 @@ fn screen(lab: &Lab, since: Time) -> String {
         .log()
         .filter(|(at, _, ended)| *at >= since && is_from_this_script(ended, *at));
     let answers: Vec<_> = answers.collect();
-    if answers.is_empty() && threads > 0 {
-        out += WAITING;
+    let is_pending = answers.is_empty() && threads > 0;
+    if is_pending {
+        out += "Waiting for the first response...";
     }
     for (.., ended) in &answers[answers.len().saturating_sub(RESPONSES_MAX)..] {
         let _ = writeln!(out, "{}", ended.line());
     }
-    out
+    Output {
+        text: out,
+        is_pending,
+    }
 }

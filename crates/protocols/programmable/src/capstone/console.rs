@@ -1,7 +1,5 @@
 //! The workshop guide's capstone scripts.
 
-use std::rc::Rc;
-
 use faultline_runtime::typed::{CommandLine, Guide, Prints, Script, Typed};
 use faultline_runtime::{CommandError, Lab};
 
@@ -16,7 +14,7 @@ const SCRIPTS: &[Script] = &[
         Ok(Typed {
             set: Vec::new(),
             commands: vec!["monkey on".into()],
-            prints: Prints::Live(Rc::new(monkey_output), Some("monkey off".into())),
+            prints: Prints::live(monkey_output, Some("monkey off".into())),
         })
     }),
     Script::new("capstone_client.py", &[], |_, _| Ok(Typed::screen())),

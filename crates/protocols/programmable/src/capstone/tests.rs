@@ -113,7 +113,7 @@ fn the_hand_outs_programs_show_the_monkey_and_the_client() {
         let Prints::Live(read, _) = typed.prints else {
             panic!("{program} shows nothing");
         };
-        read(lab)
+        read(lab).text
     };
     let client = screen(&lab, "capstone_client.py");
     assert!(

@@ -34,7 +34,7 @@ use crate::Session;
 
 use cluster::Cluster;
 pub use following::Staged;
-use outcomes::{OpenOutcomes, is_undecided};
+use outcomes::OpenOutcomes;
 use panes::lab;
 use reader::{Reader, Segment};
 use running::{Activity, Running};
@@ -188,13 +188,16 @@ impl Console {
     }
 
     fn read_running(&mut self, session: &Session) -> bool {
-        let (Some(running), Some(entry)) = (&self.running, self.entries.last_mut()) else {
+        let (Some(running), Some(entry)) = (&mut self.running, self.entries.last_mut()) else {
             return false;
         };
         let is_background = self.detaches_background && running.background.is_some();
         let detaches = self.detaches || is_background || !self.queued_lines.is_empty();
-        let (text, is_over) = running.read(session, detaches);
-        let text = format!("{}{text}", running.before).trim_end().to_owned();
+        let (output, is_over) = running.read(session, detaches);
+        running.is_pending = output.is_pending;
+        let text = format!("{}{}", running.before, output.text)
+            .trim_end()
+            .to_owned();
         let is_new = is_over || entry.text != text;
         entry.text = text;
         if is_over {
@@ -216,11 +219,7 @@ impl Console {
     /// Stops waiting for the running command, but keeps watching for its outcome if that is
     /// undecided.
     fn leave_running(&mut self) {
-        let is_open = self
-            .entries
-            .last()
-            .is_some_and(|entry| is_undecided(&entry.text));
-        if let Some(running) = self.running.take().filter(|_| is_open)
+        if let Some(running) = self.running.take().filter(|running| running.is_pending)
             && let Activity::Prints(Prints::Answer(read)) = running.prints
         {
             self.open_outcomes.watch(running.commands, read);
@@ -529,6 +528,7 @@ impl Console {
             reads_every_pane: false,
             background: None,
             stays_in_sight: false,
+            is_pending: false,
             since: session.now(),
             commands,
             prints,

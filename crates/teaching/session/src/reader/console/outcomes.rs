@@ -1,7 +1,7 @@
 //! Tracks commands whose outcome was still undecided when the terminal went on to the next command,
 //! so that it can be printed later.
 
-use faultline_systems::typed::{Read, UNDECIDED};
+use faultline_systems::typed::{Output, Read};
 
 use super::panes::lab;
 use crate::Session;
@@ -9,10 +9,6 @@ use crate::Session;
 /// The undecided answers, each with the ids of its commands on the timeline.
 #[derive(Default)]
 pub struct OpenOutcomes(Vec<(Vec<u64>, Read)>);
-
-pub fn is_undecided(text: &str) -> bool {
-    text.ends_with(UNDECIDED)
-}
 
 impl OpenOutcomes {
     pub fn watch(&mut self, commands: Vec<u64>, read: Read) {
@@ -30,9 +26,9 @@ impl OpenOutcomes {
             if commands.iter().any(|id| session.panes_of(*id).is_none()) {
                 return false;
             }
-            let text = read(lab(session));
+            let Output { text, is_pending } = read(lab(session));
             // The text is empty while the cursor is before the command.
-            let is_open = text.is_empty() || is_undecided(&text);
+            let is_open = text.is_empty() || is_pending;
             decided.extend((!is_open).then_some(text));
             is_open
         });

@@ -1,10 +1,9 @@
 //! A command line that is waiting for its answer, or printing as time goes on.
 
 use faultline_sim::{Span, Time};
-use faultline_systems::typed::{Prints, WAITING};
+use faultline_systems::typed::{Output, Prints};
 use faultline_systems::{Lab, LogEntry};
 
-use super::outcomes::is_undecided;
 use super::panes::{self, lab, shown};
 use crate::Session;
 
@@ -29,6 +28,8 @@ pub struct Running {
     /// Whether it is a visualiser, whose output is shown again after each of the guide's later
     /// steps.
     pub stays_in_sight: bool,
+    /// Whether its latest output was [pending](Output::is_pending).
+    pub is_pending: bool,
 }
 
 pub enum Activity {
@@ -38,13 +39,13 @@ pub enum Activity {
 
 impl Running {
     /// Its output so far, and whether it has finished.
-    pub fn read(&self, session: &Session, detaches: bool) -> (String, bool) {
+    pub fn read(&self, session: &Session, detaches: bool) -> (Output, bool) {
         let lab = lab(session);
         let elapsed = session.now().since(self.since);
         // A command has taken effect once time has advanced past it.
         let has_applied = elapsed > Span::ZERO || self.commands.is_empty();
         let prints = match &self.prints {
-            Activity::Sleeps(span) => return (String::new(), elapsed >= *span),
+            Activity::Sleeps(span) => return (Output::default(), elapsed >= *span),
             Activity::Prints(prints) => prints,
         };
         let refused: Vec<String> = session
@@ -54,29 +55,29 @@ impl Running {
             .filter_map(|command| command.refused)
             .collect();
         if !refused.is_empty() {
-            return (refused.join("\n"), true);
+            return (refused.join("\n").into(), true);
         }
         let is_answered = has_applied && !lab.is_awaited() || elapsed > ANSWER_TIMEOUT;
         match prints {
-            Prints::Text(text) => (text.trim_end().to_owned(), has_applied),
+            Prints::Text(text) => (text.trim_end().to_owned().into(), has_applied),
             Prints::Live(read, _) => {
-                let text = read(lab).trim_end().to_owned();
-                let follow_for = if text.ends_with(WAITING) {
+                let output = read(lab);
+                let follow_for = if output.is_pending {
                     ANSWER_TIMEOUT
                 } else {
                     self.background.unwrap_or(FOLLOW_DURATION)
                 };
-                (text, detaches && elapsed > follow_for)
+                (output, detaches && elapsed > follow_for)
             }
-            Prints::Experiment(..) => (panes::texts(session), true),
-            Prints::Answer(_) | Prints::Notes if !has_applied => (String::new(), false),
+            Prints::Experiment(..) => (panes::texts(session).into(), true),
+            Prints::Answer(_) | Prints::Notes if !has_applied => (Output::default(), false),
             Prints::Answer(read) if self.reads_every_pane => {
-                let answers = panes::each(session, |lab| Some(read(lab)));
-                (answers.unwrap_or_default(), is_answered)
+                let answers = panes::each(session, |lab| Some(read(lab).text));
+                (answers.unwrap_or_default().into(), is_answered)
             }
             Prints::Answer(read) => match read(lab) {
-                text if is_undecided(&text) => (
-                    text,
+                output if output.is_pending => (
+                    output,
                     elapsed
                         > if detaches {
                             FOLLOW_DURATION
@@ -84,22 +85,23 @@ impl Running {
                             ANSWER_TIMEOUT
                         },
                 ),
-                text if !is_answered => (text, false),
-                text if text.is_empty() && self.is_request(session) => {
-                    (no_response_message(lab), true)
+                output if !is_answered => (output, false),
+                output if output.text.is_empty() && self.is_request(session) => {
+                    (no_response_message(lab).into(), true)
                 }
-                text => (text, true),
+                output => (output, true),
             },
             Prints::Notes => {
                 // A fault finishes immediately, even if an earlier command is still waiting for its
                 // answer.
                 let is_request = self.is_request(session);
-                match self.notes(session) {
+                let (text, is_over) = match self.notes(session) {
                     notes if !notes.is_empty() => (notes, is_answered || !is_request),
                     _ if !is_request => ("Done.".into(), true),
                     _ if is_answered => (no_response_message(lab), true),
                     empty => (empty, false),
-                }
+                };
+                (text.into(), is_over)
             }
         }
     }

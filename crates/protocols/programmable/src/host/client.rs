@@ -154,7 +154,9 @@ impl<P: Profile> Client<P> {
         };
         let outcome = schema::read::<P>(out.config(), &open.request, response);
         match &outcome {
-            Outcome::Invalid(_, reason) if !P::IS_STRICT => out.log(Line::Invalid(reason.clone())),
+            Outcome::Invalid(_, flaw) if !P::IS_STRICT => {
+                out.log(Line::Invalid(flaw.to_string().into()))
+            }
             // Another node may be the leader, so try the nodes in turn until the request times out.
             Outcome::Rejected(_) if P::FAILS_OVER && open.operation.is_some() => {
                 self.server = out.config().server_of(from.0 + 1);

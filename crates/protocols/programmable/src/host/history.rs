@@ -6,10 +6,10 @@ use std::rc::Rc;
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Time};
-use faultline_view::Label;
 
 use super::highlights::Highlights;
 use super::message::{Body, abridged, displayed, entries, items, plain};
+use super::schema::Flaw;
 use super::settings::Settings;
 use super::workload::kafka::log_words;
 
@@ -46,7 +46,7 @@ pub enum Outcome {
     /// Any other error.
     Indefinite(Body),
     /// A response that does not fit the request, and why.
-    Invalid(Body, Label),
+    Invalid(Body, Rc<Flaw>),
     TimedOut,
 }
 

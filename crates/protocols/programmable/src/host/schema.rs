@@ -1,5 +1,8 @@
 //! The schema of each response, and the meaning of its error code.
 
+use std::fmt::{self, Display};
+use std::rc::Rc;
+
 use faultline_runtime::code::{Datum, Opaque};
 use faultline_runtime::text::listed;
 
@@ -56,17 +59,79 @@ pub fn is_list(value: &Datum, settings: &Settings) -> bool {
     matches!(value, Datum::List(_)) || settings.is_external && matches!(value, Datum::None)
 }
 
+/// The way in which a response breaks its schema. It is displayed in the words of the metric
+/// `reason`, which scripts read, so those are fixed.
+#[derive(Clone, Debug)]
+pub enum Flaw {
+    /// The response's type does not answer the request's.
+    WrongType { request: String, response: String },
+    /// The response lacks a field. `others` lists the fields that it has.
+    MissingField { name: &'static str, others: String },
+    /// The field `messages` has this value.
+    NotAList(Datum),
+    /// A response of this type has this value in place of a whole number.
+    NotANumber { response: String, value: Datum },
+    /// Any flaw with only one wording.
+    Other(String),
+}
+
+impl Flaw {
+    /// A clearer wording, for the stage. A fixed phrase such as "is a whole number, not" states
+    /// what should have happened, but reads as if it had.
+    pub fn explanation(&self) -> String {
+        match self {
+            Self::WrongType { request, response } => {
+                format!("{request} must be answered with the type {request}_ok, not {response}")
+            }
+            Self::MissingField { name, others } => format!("it {}", lacks(name, others)),
+            Self::NotAList(value) => format!("the field messages must be a list, but is {value}"),
+            Self::NotANumber { response, value } => {
+                format!("a value of {response} must be a whole number, but is {value}")
+            }
+            Self::Other(text) => text.clone(),
+        }
+    }
+}
+
+impl Display for Flaw {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::WrongType { request, response } => {
+                write!(
+                    f,
+                    "{request} is answered by {request}_ok, not by {response}"
+                )
+            }
+            Self::MissingField { name, others } => write!(f, "its answer {}", lacks(name, others)),
+            Self::NotAList(value) => write!(f, "the messages of read_ok are a list, not {value}"),
+            Self::NotANumber { response, value } => {
+                write!(f, "a value of {response} is a whole number, not {value}")
+            }
+            Self::Other(text) => f.write_str(text),
+        }
+    }
+}
+
+fn lacks(name: &str, others: &str) -> String {
+    if others.is_empty() {
+        format!("has no field {name}")
+    } else {
+        format!("has no field {name}; it has {others}")
+    }
+}
+
 /// Classifies a response as its request's outcome.
 pub fn read<P: Profile>(settings: &Settings, request: &Body, response: Body) -> Outcome {
     if response.kind() != "error" {
         return match validate::<P>(settings, request, &response) {
             Ok(()) => Outcome::Ok(response),
-            Err(reason) => Outcome::Invalid(response, reason.into()),
+            Err(flaw) => Outcome::Invalid(response, Rc::new(flaw)),
         };
     }
     match (response.number("code"), request.kind()) {
         (None, _) if P::IS_STRICT => {
-            Outcome::Invalid(response, "an error needs a whole number as its code".into())
+            let flaw = Flaw::Other("an error needs a whole number as its code".into());
+            Outcome::Invalid(response, Rc::new(flaw))
         }
         // These errors are normal results for a key-value store, so they count as successes.
         (Some(NO_SUCH_KEY), "read" | "cas") | (Some(PRECONDITION_FAILED), "cas")
@@ -81,20 +146,19 @@ pub fn read<P: Profile>(settings: &Settings, request: &Body, response: Body) -> 
 
 /// Checks a response against its request's schema. These errors appear in the metric `reason`,
 /// which scripts read, so the strict and the lenient systems each keep their own wording.
-fn validate<P: Profile>(
-    settings: &Settings,
-    request: &Body,
-    response: &Body,
-) -> Result<(), String> {
+fn validate<P: Profile>(settings: &Settings, request: &Body, response: &Body) -> Result<(), Flaw> {
     let request_type = request.kind();
     let kind = response.kind();
     if kind.strip_suffix("_ok") != Some(request_type) {
         return Err(if kind.is_empty() {
-            format!("it needs the field type, set to {request_type}_ok")
+            Flaw::Other(format!("it needs the field type, set to {request_type}_ok"))
         } else if P::IS_STRICT {
-            format!("its type must be {request_type}_ok, not {kind}")
+            Flaw::Other(format!("its type must be {request_type}_ok, not {kind}"))
         } else {
-            format!("{request_type} is answered by {request_type}_ok, not by {kind}")
+            Flaw::WrongType {
+                request: request_type.into(),
+                response: kind.into(),
+            }
         });
     }
     let field = settings.workload.field(request_type);
@@ -104,7 +168,10 @@ fn validate<P: Profile>(
         test,
     }) = field
     {
-        let not_a_number = |value| format!("a value of {kind} is a whole number, not {value}");
+        let not_a_number = |value: &Datum| Flaw::NotANumber {
+            response: kind.into(),
+            value: value.clone(),
+        };
         let value = response
             .get(name)
             .ok_or_else(|| missing::<P>(name, response))?;
@@ -112,7 +179,7 @@ fn validate<P: Profile>(
             return Err(match name {
                 _ if P::IS_STRICT => {
                     let quoted = settings.excerpt(value);
-                    match offender(value, &|part| test(part, settings)) {
+                    Flaw::Other(match offender(value, &|part| test(part, settings)) {
                         Some(part) if quoted.ends_with('…') => {
                             format!(
                                 "{name} must be {expected}, but has {}",
@@ -120,9 +187,9 @@ fn validate<P: Profile>(
                             )
                         }
                         _ => format!("{name} must be {expected}, not {quoted}"),
-                    }
+                    })
                 }
-                "messages" => format!("the messages of read_ok are a list, not {value}"),
+                "messages" => Flaw::NotAList(value.clone()),
                 _ => not_a_number(value),
             });
         }
@@ -136,8 +203,9 @@ fn validate<P: Profile>(
     if !P::IS_STRICT {
         return Ok(());
     }
-    has_only(field.map(|field| field.name), response, settings)?;
-    transactions::validate(request, response, settings)
+    has_only(field.map(|field| field.name), response, settings)
+        .and_then(|()| transactions::validate(request, response, settings))
+        .map_err(Flaw::Other)
 }
 
 /// The smallest part of an invalid dictionary to quote: its first invalid entry, with that entry's
@@ -174,26 +242,24 @@ pub fn has_only(field: Option<&str>, response: &Body, settings: &Settings) -> Re
     }
 }
 
-fn missing<P: Profile>(name: &str, response: &Body) -> String {
+fn missing<P: Profile>(name: &'static str, response: &Body) -> Flaw {
     if P::IS_STRICT {
-        return format!("{} needs the field {name}", response.kind());
+        return Flaw::Other(format!("{} needs the field {name}", response.kind()));
     }
     let fields = response.fields().map(|(name, _)| name);
-    match &*listed(fields.filter(|name| *name != "in_reply_to"), "and") {
-        "" => format!("its answer has no field {name}"),
-        fields => format!("its answer has no field {name}; it has {fields}"),
-    }
+    let others = listed(fields.filter(|name| *name != "in_reply_to"), "and");
+    Flaw::MissingField { name, others }
 }
 
 /// A finding for a request whose response was malformed.
 pub fn invalid(history: &History, index: usize, settings: &Settings) -> Option<Finding> {
-    let Outcome::Invalid(_, reason) = &history[index].outcome else {
+    let Outcome::Invalid(_, flaw) = &history[index].outcome else {
         return None;
     };
     let node = settings.name(history[index].node);
     let name = format!("Invalid response from {node}");
     Some(Finding {
         category: Category::Invalid,
-        ..Finding::new(&name, reason.to_string(), history, &[index])
+        ..Finding::new(&name, flaw.to_string(), history, &[index])
     })
 }

@@ -4,22 +4,10 @@ use faultline_runtime::text::{grouped, listed};
 use faultline_view::Label;
 
 use crate::host::finding::{Category, Finding};
+use crate::host::history::Outcome;
 use crate::host::judge::Judge;
 use crate::host::message::{int, plain};
 use crate::host::workload::Workload;
-
-/// Replacements that turn an error in the metric `reason`, whose wording is fixed, into a clearer
-/// one for the stage. A phrase such as "is a whole number, not" states what should have happened,
-/// but reads as if it had.
-const DISPLAY_REPLACEMENTS: [(&str, &str); 4] = [
-    (
-        "the messages of read_ok are a list, not",
-        "the field messages must be a list, but is",
-    ),
-    ("is a whole number, not", "must be a whole number, but is"),
-    ("is answered by", "must be answered with the type"),
-    ("_ok, not by", "_ok, not"),
-];
 
 /// Why a run passed or failed.
 #[derive(Clone, Debug)]
@@ -92,7 +80,7 @@ impl Wording {
 
     pub fn of(finding: &Finding, judge: &Judge) -> Self {
         let settings = &judge.settings;
-        let Finding { text, figure, .. } = finding;
+        let Finding { figure, .. } = finding;
         let node = settings.name(finding.node);
         let Some(blamed) = finding.blamed else {
             let limit = grouped(settings.sent_max.into());
@@ -105,22 +93,16 @@ impl Wording {
         };
         let request = &judge.history[blamed];
         let result = |name| request.result(name).map(plain).unwrap_or_default();
+        if finding.category == Category::Invalid
+            && let Outcome::Invalid(_, flaw) = &request.outcome
+        {
+            let node = settings.name(request.responder);
+            return Self::new(
+                format!("{node} was not understood: {flaw}"),
+                format!("Invalid response from {node}: {}.", flaw.explanation()),
+            );
+        }
         match settings.workload {
-            _ if finding.category == Category::Invalid => {
-                let node = settings.name(request.responder);
-                let explanation = text
-                    .strip_prefix("its answer")
-                    .map_or(text.clone(), |rest| format!("it{rest}"));
-                let explanation = DISPLAY_REPLACEMENTS
-                    .iter()
-                    .fold(explanation, |explanation, (fixed, clearer)| {
-                        explanation.replacen(fixed, clearer, 1)
-                    });
-                Self::new(
-                    format!("{node} was not understood: {text}"),
-                    format!("Invalid response from {node}: {explanation}."),
-                )
-            }
             Workload::Echo => {
                 let sent = request.body.get("echo").map(plain).unwrap_or_default();
                 let returned = result("echo");

@@ -286,7 +286,8 @@ fn floods_and_malformed_replies_are_errors() {
     Run::of("echo")
         .report(1, Line::Storm(None))
         .expect(WRONG, "n2 sends more");
-    let invalid = Outcome::Invalid(Body::default(), "no echo field".into());
+    let flaw = schema::Flaw::Other("no echo field".into());
+    let invalid = Outcome::Invalid(Body::default(), flaw.into());
     Run::of("echo")
         .request(0, echo::request("hello", 1), invalid)
         .expect(WRONG, "no echo field");

@@ -6,9 +6,9 @@ mod group;
 
 use std::rc::Rc;
 
-use faultline_page::marks::{label, layout};
+use faultline_page::marks::layout;
 use faultline_page::panes::only;
-use faultline_session::Session;
+use faultline_session::{Session, label};
 use faultline_systems::{PlacedCommand, PropertyState};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent};

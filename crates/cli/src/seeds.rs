@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use faultline_experiments::sweeps::{EarlyEnds, metrics};
 use faultline_lesson::Course;
 use faultline_run::Run;
-use faultline_session::samples::Number;
+use faultline_run::outcome::Number;
 use faultline_sim::Time;
 use faultline_systems::{Lab, Values};
 use serde::Serialize;

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
+use faultline_run::format::run_file::MAX_FILE_BYTES;
 use faultline_run::{LinkError, SavedRun, link_in};
-use faultline_session::exports::MAX_FILE_BYTES;
 use faultline_session::sharing::{Address, MAX_ARCHIVE_BYTES, Story};
 
 use crate::course::LessonsFolder;

@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_page::metrics::chart_data::{Data, short, text};
-use faultline_session::samples::Number;
+use faultline_run::outcome::Number;
 use faultline_view::theme::Theme;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlCanvasElement, HtmlElement};

@@ -2,7 +2,7 @@
 //! seeds.
 
 use faultline_experiments::sweeps::ranking::{Ranked, Ranking, SeedRanking};
-use faultline_session::samples::Number;
+use faultline_run::outcome::Number;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::grouped;
 use gloo_timers::callback::Timeout;

@@ -4,7 +4,7 @@
 use faultline_experiments::sweeps::{Curves, Numbers};
 use faultline_lesson::Course;
 use faultline_run::Run;
-use faultline_session::samples::Number;
+use faultline_run::outcome::Number;
 use faultline_systems::{EarlyEnd, SystemInfo};
 use serde::{Deserialize, Serialize};
 

@@ -88,4 +88,4 @@ pub use mutants::{Mutant, mutants};
 pub use record::{Stats, check, record, run_live};
 pub use text::Source;
 pub use vm::exclusively;
-pub use vm::import::AVAILABLE as MODULES;
+pub use vm::import::MODULES;

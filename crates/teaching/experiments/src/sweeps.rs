@@ -44,8 +44,9 @@ pub use words::Stop;
 use std::ops::RangeInclusive;
 
 use faultline_run::RunError;
+use faultline_run::outcome::Number;
 use faultline_session::Session;
-use faultline_session::samples::{Number, seek_all};
+use faultline_session::samples::seek_all;
 use faultline_sim::Time;
 use faultline_systems::Lab;
 use litemap::LiteMap;

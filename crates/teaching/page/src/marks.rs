@@ -1,5 +1,3 @@
 //! The marks that stand for commands on the timeline.
 
 pub mod layout;
-
-pub use faultline_session::label;

@@ -34,6 +34,7 @@ mod shiviz;
 mod transactions;
 
 use faultline_run::format::layout;
+use faultline_run::format::run_file::RunFileError;
 use faultline_run::{RunError, SavedComparison};
 use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
@@ -43,8 +44,6 @@ use serde::Serialize;
 use crate::Session;
 use crate::samples::Table;
 
-pub use faultline_input::records::{HistoryLine, TransactionRecord, TransactionsLine};
-pub use faultline_run::format::run_file::{MAX_FILE_BYTES, RunFileError};
 pub use json::millis;
 use results::Seeking;
 pub use results::{MeasuredRun, Measurement, Results, RunName};

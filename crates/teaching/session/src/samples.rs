@@ -5,7 +5,7 @@
 //! from before the change are kept.
 
 use faultline_run::Run;
-pub use faultline_run::outcome::Number;
+use faultline_run::outcome::Number;
 use faultline_sim::{Span, Time};
 use faultline_systems::{Lab, Metrics};
 use faultline_view::Label;

@@ -5,7 +5,6 @@
 
 use std::error::Error;
 
-pub use faultline_assembler::tape::{INDEX, read, short_hash};
 use faultline_assembler::{tape, walk};
 use faultline_lesson::Lesson;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};

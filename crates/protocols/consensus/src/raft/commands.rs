@@ -1,6 +1,7 @@
 //! The commands for the cluster and its chat.
 
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::leader_faults::LEADER;
 use faultline_runtime::text::excerpt;
 use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
@@ -11,7 +12,7 @@ use super::console::{fail_node, show_status};
 use super::process::{Answer, CLIENT, ClientRequest, Node, NodeCommand, Rule};
 use super::server::Role;
 use super::state_machine::{Request, hash};
-use super::target::{LEADER, current_leader};
+use super::target::current_leader;
 use super::{Raft, leader, rate};
 
 /// The longest message, in characters.

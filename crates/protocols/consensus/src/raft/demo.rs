@@ -7,6 +7,7 @@
 use std::fmt::{self, Display};
 
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::leader_faults::LEADER;
 use faultline_runtime::text::listed;
 use faultline_runtime::typed::{CommandLine, Prints, ReadTyped, Typed};
 use faultline_runtime::{CommandError, Lab, OwnCommand, ReadCommand, Scene};
@@ -14,7 +15,7 @@ use faultline_sim::{Fault, NodeId};
 
 use super::console::{check_may_fail, status_table};
 use super::server::FIRST_LEADER;
-use super::target::{LEADER, current_leader};
+use super::target::current_leader;
 use super::{Raft, nodes};
 
 /// The timeline command that moves the terminal to a machine, where the demo is running.

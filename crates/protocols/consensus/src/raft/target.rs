@@ -1,7 +1,6 @@
 //! The node that a command means by `leader`.
 
 use faultline_runtime::commands::{Names, Words};
-pub use faultline_runtime::leader_faults::LEADER;
 use faultline_runtime::{CommandError, ReadCommand, System, leader_faults};
 use faultline_sim::{NodeId, World};
 

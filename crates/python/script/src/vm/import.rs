@@ -16,7 +16,7 @@ use crate::realm::{self, Realm};
 use crate::trace::{File, hooks};
 
 /// The modules that a program may import.
-pub const AVAILABLE: [&str; 24] = [
+pub const MODULES: [&str; 24] = [
     "abc",
     "bisect",
     "collections",
@@ -102,7 +102,7 @@ thread_local! {
 }
 
 pub fn is_available(name: &str) -> bool {
-    AVAILABLE.contains(&name)
+    MODULES.contains(&name)
         || ALSO_AVAILABLE.contains(&name)
         || ["__future__", "collections.abc", PROTOCOL].contains(&name)
 }
@@ -111,7 +111,7 @@ pub fn is_available(name: &str) -> bool {
 pub fn unavailable(name: &str) -> String {
     format!(
         "No module named '{name}'. You can import {}",
-        AVAILABLE.join(", ")
+        MODULES.join(", ")
     )
 }
 

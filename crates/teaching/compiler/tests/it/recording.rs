@@ -6,9 +6,10 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use faultline_lesson::Course;
+use faultline_run::outcome::Number;
 use faultline_run::{Recorded, RecordedPane, RecordingRequest, Run, RunError};
 use faultline_session::Session;
-use faultline_session::samples::{Number, Samples};
+use faultline_session::samples::Samples;
 use faultline_sim::{Span, Time};
 use faultline_systems::code::{Answers, Datum, Program, Tape, Turn};
 use faultline_systems::{MetricValue, registry};

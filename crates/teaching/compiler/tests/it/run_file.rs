@@ -1,9 +1,9 @@
 //! Run files: they survive a round trip, and no input causes a crash.
 
 use faultline_lesson::Course;
+use faultline_run::format::run_file::RunFileError;
 use faultline_run::{Pane, Panes, Run, TimedCommand};
 use faultline_session::Session;
-use faultline_session::exports::RunFileError;
 use faultline_testing::seeds;
 
 use crate::fuzz::{Random, any_run};

@@ -2,9 +2,10 @@
 
 use faultline_experiments::sweeps::{SeedResult, SeedRuns, metrics};
 use faultline_lesson::Course;
+use faultline_run::outcome::Number;
 use faultline_run::{Pane, Run};
 use faultline_session::Session;
-use faultline_session::samples::{Number, Samples, Table};
+use faultline_session::samples::{Samples, Table};
 use faultline_sim::{Span, Time};
 use faultline_systems::Metrics;
 

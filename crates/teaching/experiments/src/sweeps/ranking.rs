@@ -5,10 +5,10 @@
 //! moment. A single run may be lucky, so a caller that has the engine can also rank them over many
 //! seeds.
 
-use faultline_run::outcome::SeedResult;
+use faultline_run::outcome::{Number, SeedResult};
 use faultline_run::{RecordingPane, RecordingRequest, RunError};
 use faultline_session::Session;
-use faultline_session::samples::{Number, seek_all};
+use faultline_session::samples::seek_all;
 use faultline_sim::Time;
 use faultline_systems::{Lab, ParamKind, SystemInfo, Values};
 

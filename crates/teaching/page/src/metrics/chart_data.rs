@@ -3,8 +3,9 @@
 
 use std::collections::BTreeSet;
 
+use faultline_run::outcome::Number;
 use faultline_session::Session;
-use faultline_session::samples::{Column, Number, Table};
+use faultline_session::samples::{Column, Table};
 use faultline_sim::Time;
 use faultline_systems::{MetricSpec, MetricValue};
 use faultline_view::chart::{self, Axis, Chart, Stretch};

@@ -3,11 +3,11 @@
 pub use faultline_attempts::briefs::search::{Conclusion, DesignSearch, Findings, Impact, Limits};
 use faultline_run::Run;
 use faultline_run::explore::Counterexample;
+use faultline_session::label;
 use faultline_sim::Span;
 use faultline_systems::text::{counted, listed};
 
 use super::Studio;
-use crate::marks::label;
 use crate::{LessonState, clock};
 
 /// The progress of a test, or its result.

@@ -4,12 +4,11 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use faultline_page::intent::Intent;
-use faultline_page::marks::label;
 use faultline_page::panes;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::settings::{Key, Setting, Settings, failed_commands};
 use faultline_run::{Panes, Run};
-use faultline_session::{Session, playground};
+use faultline_session::{Session, label, playground};
 use faultline_sim::Time;
 use faultline_studio::design::value::{self, BareTime};
 use faultline_systems::{ParamKind, Value, live};

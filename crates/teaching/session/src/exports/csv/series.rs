@@ -1,13 +1,14 @@
 //! Exports the metrics over time as CSV, sampled at a fixed interval.
 
 use faultline_input::csv::{Cell, row};
+use faultline_run::outcome::Number;
 use faultline_sim::{Span, Time};
 use faultline_systems::{Lab, Metrics};
 
 use crate::Session;
 use crate::early_end::metrics_and_end;
 use crate::exports::{ExportError, MAX_CELLS, MAX_ROWS, Progress, RunName};
-use crate::samples::{Number, Row, SAMPLE_EVENTS, Samples, Table};
+use crate::samples::{Row, SAMPLE_EVENTS, Samples, Table};
 
 /// The number of events between checks of the table's size.
 const EVENTS_PER_CHECK: u64 = 100_000;

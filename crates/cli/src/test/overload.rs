@@ -1,6 +1,6 @@
 //! Detecting an overloaded machine, so that its slowness is not blamed on the program.
 
-use faultline_nodes::{Mistake, MistakeKind, Outcome, quantile};
+use faultline_nodes::{FindingKind, Mistake, MistakeKind, Outcome, quantile};
 use faultline_sim::Span;
 use faultline_systems::text::grouped;
 
@@ -17,7 +17,11 @@ const DELAY_MAX: Span = Span::from_millis(100);
 const MESSAGES_PER_LINK_MAX: f64 = 10.0;
 
 /// The anomalies that slowness alone can cause, by timeouts or by unfinished replication.
-const SLOWNESS_ANOMALIES: [&str; 3] = ["Unavailable", "Missing value", "Wrong total"];
+const SLOWNESS_ANOMALIES: [FindingKind; 3] = [
+    FindingKind::Unavailable,
+    FindingKind::MissingValue,
+    FindingKind::WrongTotal,
+];
 
 fn fell_behind_text(lost: Span) -> String {
     format!("fell {:.0} s behind", lost.as_secs_f64())
@@ -26,8 +30,8 @@ fn fell_behind_text(lost: Span) -> String {
 /// Withholds a failing verdict if the time `lost` to overload may explain it.
 pub fn withhold_if_overloaded(lost: Span, outcome: &mut Outcome) {
     let finding = outcome.results.finding.as_ref();
-    let is_doubtful =
-        finding.is_some_and(|finding| SLOWNESS_ANOMALIES.contains(&finding.name.as_str()));
+    let kind = finding.and_then(|finding| finding.kind);
+    let is_doubtful = kind.is_some_and(|kind| SLOWNESS_ANOMALIES.contains(&kind));
     if lost >= LOST_TIME_TO_WITHHOLD && is_doubtful && outcome.mistake.is_none() {
         let cause = format!(
             "This machine {}, which may be why the test failed.",

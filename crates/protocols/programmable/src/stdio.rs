@@ -27,6 +27,7 @@ mod verdict;
 use faultline_runtime::{Lab, SystemInfo};
 use faultline_sim::{MessageId, NodeId, Time};
 
+pub use crate::host::finding::FindingKind;
 pub use results::{Finding, Request, Results, Status, Validity};
 use schedule::Phase;
 use system::Stdio;

@@ -27,7 +27,7 @@ pub use cluster::{Cluster, Event, EventKind};
 pub use driver::{Observer, run};
 pub use episode::Episode;
 pub use faultline_programmable::stdio::{
-    Finding, Progress, Request, Results, Status, Validity, info as system,
+    Finding, FindingKind, Progress, Request, Results, Status, Validity, info as system,
 };
 pub use in_process::{Context, InProcess};
 pub use journal::{Fate, Message};

@@ -29,10 +29,52 @@ pub enum Category {
     Storm,
 }
 
+/// The anomalies that verdicts and reports treat specially.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FindingKind {
+    /// A request that had to succeed failed.
+    Unavailable,
+    /// A final read lacks a value.
+    MissingValue,
+    /// A read returned a value that no client had added.
+    InventedValue,
+    /// A final read of a counter is wrong.
+    WrongTotal,
+    /// A read of a counter is not the sum of any additions so far.
+    ImpossibleTotal,
+    /// An acknowledged write has disappeared.
+    LostWrite,
+    /// A register's history fits no order.
+    NotLinearizable,
+    /// An ID was given out twice.
+    DuplicateId,
+    /// A poll returned a message whose send was rejected.
+    AbortedSend,
+    /// A transaction read the write of one that was aborted.
+    AbortedTransaction,
+}
+
+impl FindingKind {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Unavailable => "Unavailable",
+            Self::MissingValue => "Missing value",
+            Self::WrongTotal => "Wrong total",
+            Self::InventedValue => "Invented value",
+            Self::ImpossibleTotal => "Impossible total",
+            Self::LostWrite => "Lost write",
+            Self::NotLinearizable => "Not linearizable",
+            Self::DuplicateId => "Duplicate ID",
+            Self::AbortedSend | Self::AbortedTransaction => "Aborted read",
+        }
+    }
+}
+
 /// Something wrong, with the requests that show it.
 #[derive(Clone, Debug)]
 pub struct Finding {
     pub category: Category,
+    pub kind: Option<FindingKind>,
     /// The anomaly's name, such as "Lost write".
     pub name: Label,
     /// A description of what happened, as a clause.
@@ -62,6 +104,7 @@ impl Finding {
         requests.dedup();
         Self {
             category: Category::Incorrect,
+            kind: None,
             name: name.into(),
             text,
             requests,
@@ -71,6 +114,14 @@ impl Finding {
             figure: 0,
             at,
             line: blamed.and_then(|index| history[index].replied.as_ref()?.1.1),
+        }
+    }
+
+    /// Like [`Self::new`], with the usual name for its kind.
+    pub fn of(kind: FindingKind, text: String, history: &History, requests: &[usize]) -> Self {
+        Self {
+            kind: Some(kind),
+            ..Self::new(kind.name(), text, history, requests)
         }
     }
 
@@ -139,7 +190,8 @@ impl Verdict {
             Self::Passed(None) => format!("{}.", guarantee(settings)),
             // Nothing can be claimed of every node when one of them could not be read.
             Self::Passed(Some(warning))
-                if &*warning.name == "Unavailable" && !settings.workload.is_transactional() =>
+                if warning.kind == Some(FindingKind::Unavailable)
+                    && !settings.workload.is_transactional() =>
             {
                 format!("No anomaly was found, but {}.", warning.text)
             }

@@ -15,7 +15,7 @@ use faultline_derive::Choice;
 use faultline_runtime::text::grouped;
 use faultline_sim::{Fingerprint, Kernel, Time};
 
-use super::finding::{Finding, Safety};
+use super::finding::{Finding, FindingKind, Safety};
 use super::history::{History, numbered, seconds};
 use super::message::Body;
 use super::schema::Field;
@@ -171,7 +171,7 @@ pub fn silence(history: &History, settings: &Settings) -> Option<Finding> {
         let (index, last) =
             numbered(history).rfind(|(_, request)| request.is_final && request.node == node)?;
         let text = format!("the final read at {} failed", settings.name(node));
-        (!last.is_ok()).then(|| Finding::new("Unavailable", text, history, &[index]))
+        (!last.is_ok()).then(|| Finding::of(FindingKind::Unavailable, text, history, &[index]))
     })
 }
 
@@ -186,7 +186,12 @@ pub fn never_served(history: &History) -> Option<Finding> {
     let (index, request) = numbered(history)
         .find(|(_, request)| !request.is_optional() && !served.contains(&request.body.kind()))?;
     let text = format!("no {} request succeeded", request.body.kind());
-    Some(Finding::new("Unavailable", text, history, &[index]))
+    Some(Finding::of(
+        FindingKind::Unavailable,
+        text,
+        history,
+        &[index],
+    ))
 }
 
 /// The first request that failed.
@@ -197,7 +202,12 @@ pub fn first_failure(history: &History) -> Option<Finding> {
     let all = grouped(history.len() as u64);
     let at = seconds(first.start);
     let text = format!("{failed} of {all} requests failed, the first at {at}");
-    Some(Finding::new("Unavailable", text, history, &[index]))
+    Some(Finding::of(
+        FindingKind::Unavailable,
+        text,
+        history,
+        &[index],
+    ))
 }
 
 /// The guarantee that a passing run has met, as a sentence.

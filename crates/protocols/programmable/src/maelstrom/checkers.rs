@@ -12,7 +12,7 @@ use faultline_sim::{NodeId, Span, Time};
 
 use super::Maelstrom;
 use crate::host::calls::at_request;
-use crate::host::finding::{Category, Finding, OUT_OF_BUDGET, Safety};
+use crate::host::finding::{Category, Finding, FindingKind, OUT_OF_BUDGET, Safety};
 use crate::host::history::{History, Request, seconds, transaction_name};
 use crate::host::message::items;
 use crate::host::settings::Settings;
@@ -164,7 +164,7 @@ fn responds(lab: &Lab, limit: f64) -> CheckResult {
             let text = format!("{node} received a {kind} request, but {outcome}");
             Some(Finding {
                 at: Some(request.replied.as_ref().map_or(deadline, |reply| reply.0)),
-                ..Finding::new("Unavailable", text, history, &[index])
+                ..Finding::of(FindingKind::Unavailable, text, history, &[index])
             })
         })
     })
@@ -177,7 +177,7 @@ fn succeeds(lab: &Lab, limit: f64) -> CheckResult {
         let first = history.iter().position(|request| !request.is_ok())?;
         let text = format!("only {succeeded} of {total} requests succeeded");
         ((succeeded as f64) * 100.0 < limit * total as f64)
-            .then(|| Finding::new("Unavailable", text, history, &[first]))
+            .then(|| Finding::of(FindingKind::Unavailable, text, history, &[first]))
     })
 }
 

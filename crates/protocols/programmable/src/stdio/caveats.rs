@@ -9,8 +9,8 @@ use faultline_sim::{NodeId, Span, Time};
 
 use super::models::{Writers, contents};
 use super::system::Stdio;
-use super::verdict::{UNAVAILABLE, is_enough};
-use crate::host::finding::Finding;
+use super::verdict::is_enough;
+use crate::host::finding::{Finding, FindingKind};
 use crate::host::history::{History, Outcome, Request, numbered};
 use crate::host::schema;
 use crate::host::settings::Settings;
@@ -84,7 +84,12 @@ fn failed_final_reads(history: &History, settings: &Settings) -> Option<Finding>
         (1, name) => format!("the final read at {name} failed"),
         (_, names) => format!("the final reads at {names} failed"),
     };
-    Some(Finding::new(UNAVAILABLE, text, history, &[index]))
+    Some(Finding::of(
+        FindingKind::Unavailable,
+        text,
+        history,
+        &[index],
+    ))
 }
 
 fn malformed(history: &History, settings: &Settings) -> Option<Finding> {

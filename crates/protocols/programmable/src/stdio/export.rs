@@ -4,9 +4,9 @@ use faultline_runtime::Scene;
 use faultline_sim::Span;
 
 use super::system::Stdio;
-use super::verdict::{UNAVAILABLE, is_available, never_served};
+use super::verdict::{is_available, never_served};
 use super::{Finding, Request, Results, Status, Validity, json};
-use crate::host::finding::{self, Category, Verdict};
+use crate::host::finding::{self, Category, FindingKind, Verdict};
 use crate::host::highlights::Highlights;
 use crate::host::history::{self, History, Outcome};
 use crate::host::message::{int, items};
@@ -79,12 +79,14 @@ fn finding(found: &finding::Finding, history: &History, workload: Workload) -> F
             .find_map(|name| request.body.get(name));
         sent.or(request.result("id")).or(invented)
     });
-    let has_subject = found.category == Category::Incorrect && &*found.name != UNAVAILABLE;
+    let has_subject =
+        found.category == Category::Incorrect && found.kind != Some(FindingKind::Unavailable);
     Finding {
         name: match found.category {
             Category::Invalid => "Invalid response".into(),
             _ => found.name.to_string(),
         },
+        kind: found.kind,
         requests: found.requests.clone(),
         subject: subject
             .filter(|_| has_subject)
@@ -93,35 +95,43 @@ fn finding(found: &finding::Finding, history: &History, workload: Workload) -> F
 }
 
 fn rule(system: &Stdio, found: Option<&finding::Finding>) -> String {
-    let name = found.map_or("", |found| &found.name);
+    let kind = found.and_then(|found| found.kind);
     let first = found.and_then(|found| found.requests.first());
     let is_unacknowledged = first.is_some_and(|index| !system.judge.history[*index].is_ok());
-    let rule = match (name, system.params.workload) {
+    let rule = match (kind, system.params.workload) {
         _ if found.is_some_and(|found| found.category == Category::Invalid) => {
             "A response must have exactly the type and fields that its request calls for."
         }
-        (UNAVAILABLE, _) if never_served(&system.judge.history).is_some() => {
+        (Some(FindingKind::Unavailable), _) if never_served(&system.judge.history).is_some() => {
             "At least one request of each type must succeed."
         }
-        (UNAVAILABLE, _) if !is_available(system) => match system.params.availability {
-            1.0 => "Every request must succeed.",
-            share => &format!(
-                "At least {}% of the requests must succeed.",
-                (share * 100.0) as f32
-            ),
-        },
-        (UNAVAILABLE, Workload::Echo) if system.outages.stops.is_empty() => {
+        (Some(FindingKind::Unavailable), _) if !is_available(system) => {
+            match system.params.availability {
+                1.0 => "Every request must succeed.",
+                share => &format!(
+                    "At least {}% of the requests must succeed.",
+                    (share * 100.0) as f32
+                ),
+            }
+        }
+        (Some(FindingKind::Unavailable), Workload::Echo) if system.outages.stops.is_empty() => {
             "Every request must succeed."
         }
-        (UNAVAILABLE, Workload::Echo) => "Every request must succeed unless a node is stopped.",
-        ("Missing value", _) if is_unacknowledged => {
+        (Some(FindingKind::Unavailable), Workload::Echo) => {
+            "Every request must succeed unless a node is stopped."
+        }
+        (Some(FindingKind::MissingValue), _) if is_unacknowledged => {
             "A value that any read has returned must reach every node."
         }
-        ("Invented value", _) => {
+        (Some(FindingKind::InventedValue), _) => {
             "A read may return only values that clients have sent, and no node has rejected."
         }
-        ("Impossible total", _) => "A read must return the sum of some of the additions so far.",
-        ("Lost write" | UNAVAILABLE, _) => "Some poll must return every acknowledged message.",
+        (Some(FindingKind::ImpossibleTotal), _) => {
+            "A read must return the sum of some of the additions so far."
+        }
+        (Some(FindingKind::LostWrite | FindingKind::Unavailable), _) => {
+            "Some poll must return every acknowledged message."
+        }
         (_, Workload::Echo) => "Every response must repeat its request's text.",
         (_, Workload::UniqueIds) => "Every ID must be unique.",
         (_, Workload::Broadcast | Workload::GSet) => {

@@ -2,6 +2,8 @@
 
 use faultline_sim::{NodeId, Span, Time};
 
+use crate::host::finding::FindingKind;
+
 /// Whether a history is correct, in Jepsen's terms.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Validity {
@@ -56,6 +58,8 @@ pub struct Request {
 pub struct Finding {
     /// Its name, such as "Lost write". It is the same for every anomaly of a kind.
     pub name: String,
+    /// Its kind, if reports treat that specially.
+    pub kind: Option<FindingKind>,
     /// The indices of the requests that show it, in order.
     pub requests: Vec<usize>,
     /// The value that was lost, invented or duplicated, as JSON.

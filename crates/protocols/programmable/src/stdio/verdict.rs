@@ -11,14 +11,14 @@ use faultline_sim::Time;
 
 use super::caveats;
 use super::system::Stdio;
-use crate::host::finding::{Category, Finding, NO_TIME, OUT_OF_BUDGET, Safety, Verdict};
+use crate::host::finding::{
+    Category, Finding, FindingKind, NO_TIME, OUT_OF_BUDGET, Safety, Verdict,
+};
 use crate::host::history::{History, Outcome, Request, final_reads, numbered};
 use crate::host::message::{entries, int, plain};
 use crate::host::schema;
 use crate::host::settings::Settings;
 use crate::host::workload::{self, Workload, hash, kafka, register, set};
-
-pub const UNAVAILABLE: &str = "Unavailable";
 
 pub fn conclude(system: &Stdio) -> Verdict {
     let judge = &system.judge;
@@ -164,7 +164,12 @@ fn unanswered_echo(system: &Stdio) -> Option<Finding> {
         return workload::first_failure(history);
     }
     let text = "an echo request failed while every node was running".into();
-    Some(Finding::new(UNAVAILABLE, text, history, &[index]))
+    Some(Finding::of(
+        FindingKind::Unavailable,
+        text,
+        history,
+        &[index],
+    ))
 }
 
 /// The acknowledged sends whose messages no poll has returned, with their logs.
@@ -213,7 +218,7 @@ fn lost_write(history: &History, settings: &Settings) -> Option<Finding> {
             send.result("offset")?
         );
         let is_lost = history[last].is_ok();
-        is_lost.then(|| Finding::new("Lost write", text, history, &[index, first]))
+        is_lost.then(|| Finding::of(FindingKind::LostWrite, text, history, &[index, first]))
     })
 }
 
@@ -225,7 +230,7 @@ fn failed_polls(history: &History) -> Option<Finding> {
     let count = unseen(history).len() as u64;
     let messages = counted(count, "acknowledged message", "acknowledged messages");
     let text = format!("the final polls kept failing, and never returned {messages}");
-    (count > 0).then(|| Finding::new(UNAVAILABLE, text, history, &[index]))
+    (count > 0).then(|| Finding::of(FindingKind::Unavailable, text, history, &[index]))
 }
 
 /// Checks each key separately, with a budget of its own. It reads the judge's history, because the

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Time};
 
-use crate::{Finding, Message, Mistake, MistakeKind, Outcome, Request, Status};
+use crate::{Finding, FindingKind, Message, Mistake, MistakeKind, Outcome, Request, Status};
 
 /// The explanation of a run. Messages are identified by their indices in the outcome.
 #[derive(Default)]
@@ -80,21 +80,23 @@ impl Story {
     }
 
     fn show_finding(&mut self, outcome: &Outcome, finding: &Finding) {
-        let explained = match finding.name.as_str() {
-            "Missing value" => lost::explain(self, outcome, finding),
-            "Wrong total" => total::explain(self, outcome, finding),
+        let explained = match finding.kind {
+            Some(FindingKind::MissingValue) => lost::explain(self, outcome, finding),
+            Some(FindingKind::WrongTotal) => total::explain(self, outcome, finding),
             _ => None,
         };
         if explained.is_some() {
             return;
         }
         requests::explain(self, outcome, finding);
-        match finding.name.as_str() {
-            "Not linearizable" => register::explain(self, outcome, finding),
-            "Invented value" => rejected::explain_value(self, outcome, finding),
-            "Impossible total" => total::explain_impossible(self, outcome, finding),
-            "Aborted read" => rejected::explain_send(self, outcome, finding),
-            name if name.contains("G1a") => rejected::explain_transaction(self, outcome, finding),
+        match finding.kind {
+            Some(FindingKind::NotLinearizable) => register::explain(self, outcome, finding),
+            Some(FindingKind::InventedValue) => rejected::explain_value(self, outcome, finding),
+            Some(FindingKind::ImpossibleTotal) => total::explain_impossible(self, outcome, finding),
+            Some(FindingKind::AbortedSend) => rejected::explain_send(self, outcome, finding),
+            Some(FindingKind::AbortedTransaction) => {
+                rejected::explain_transaction(self, outcome, finding)
+            }
             _ => None,
         };
     }

@@ -5,7 +5,7 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{Stream, Time};
 
 use super::Workload;
-use crate::host::finding::Finding;
+use crate::host::finding::{Finding, FindingKind};
 use crate::host::history::{History, final_reads};
 use crate::host::message::{Body, int};
 use crate::host::schema::Field;
@@ -53,7 +53,7 @@ impl Bounds {
                 format!("{node} returned {value} when the total had to be from {min} to {max}");
             Finding {
                 figure: max,
-                ..Finding::new("Impossible total", text, history, &[index])
+                ..Finding::of(FindingKind::ImpossibleTotal, text, history, &[index])
             }
         })
     }
@@ -84,7 +84,12 @@ pub fn wrong_total(history: &History, settings: &Settings) -> Option<Finding> {
         if possible.len() > 1 {
             text += ", and unacknowledged additions cannot explain the difference";
         }
-        Some(Finding::new("Wrong total", text, history, &[index]))
+        Some(Finding::of(
+            FindingKind::WrongTotal,
+            text,
+            history,
+            &[index],
+        ))
     })
 }
 

@@ -8,7 +8,7 @@ use faultline_derive::Choice;
 use faultline_runtime::code::{Datum, Entries};
 
 use super::{Index, hash};
-use crate::host::finding::Finding;
+use crate::host::finding::{Finding, FindingKind};
 use crate::host::history::{History, Request, final_reads, numbered};
 use crate::host::message::{Body, brief, entries, int, items, plain};
 use crate::host::schema::{Field, is_list};
@@ -192,7 +192,10 @@ fn index_logs(history: &History, settings: &Settings) -> Result<Index, Box<Findi
             if history[send].is_rejected() {
                 let node = settings.name(request.node);
                 let text = format!("{node} returned message {message}, whose send was rejected");
-                return Err(fail("Aborted read", text, send));
+                let finding = Finding::of(FindingKind::AbortedSend, text, history, &[send, index]);
+                return Err(Box::new(
+                    finding.highlighting(log_words(key), &[record.message]),
+                ));
             }
             let (other, first) = *logs.entry((hash(key), offset)).or_insert((message, index));
             if other != message {
@@ -359,7 +362,7 @@ pub fn unseen(history: &History, settings: &Settings) -> Option<Finding> {
                     settings.name(send.node),
                     settings.name(node)
                 );
-                Finding::new("Lost write", text, history, &[index, first.0])
+                Finding::of(FindingKind::LostWrite, text, history, &[index, first.0])
                     .highlighting(log_words(key), &[&message])
             })
         })

@@ -5,7 +5,7 @@ use faultline_runtime::code::Datum;
 use faultline_runtime::lab::judge::judge;
 use faultline_sim::{Kernel, Stream};
 
-use crate::host::finding::{Finding, Safety};
+use crate::host::finding::{Finding, FindingKind, Safety};
 use crate::host::history::{History, Outcome, Request, numbered};
 use crate::host::message::Body;
 use crate::host::schema::Field;
@@ -107,7 +107,12 @@ pub fn never_succeeded(history: &History, kind: &str) -> Option<Finding> {
     let malformed = of_kind().find(|(_, request)| matches!(request.outcome, Outcome::Invalid(..)));
     let (index, _) = malformed.or_else(|| of_kind().find(|(_, request)| !request.is_ok()))?;
     let text = format!("no {kind} request succeeded");
-    Some(Finding::new("Unavailable", text, history, &[index]))
+    Some(Finding::of(
+        FindingKind::Unavailable,
+        text,
+        history,
+        &[index],
+    ))
 }
 
 /// Checks the operations that the kernel has recorded, which are in the history's order.
@@ -136,7 +141,12 @@ pub fn check(
             let client = settings.name(history[index].client);
             let key = settings.key_name(history[index].body.number("key").unwrap_or(0));
             let text = explain(&client, &key, &operations[operation], operations);
-            Safety::Violated(Finding::new("Not linearizable", text, history, &[index]))
+            Safety::Violated(Finding::of(
+                FindingKind::NotLinearizable,
+                text,
+                history,
+                &[index],
+            ))
         }
     }
 }

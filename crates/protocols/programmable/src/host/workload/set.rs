@@ -5,7 +5,7 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{Span, Time};
 
 use super::{Index, Workload};
-use crate::host::finding::Finding;
+use crate::host::finding::{Finding, FindingKind};
 use crate::host::highlights::Highlights;
 use crate::host::history::{History, Request, final_reads, numbered};
 use crate::host::message::{Body, int, items};
@@ -72,7 +72,7 @@ impl FirstSends {
                 keys: Vec::new(),
                 values: vec![value.to_string()],
             },
-            ..Finding::new("Invented value", text, history, &[index])
+            ..Finding::of(FindingKind::InventedValue, text, history, &[index])
         })
     }
 }
@@ -147,7 +147,12 @@ fn first_missing(
             let reason = obligation(value, request, read)?;
             let node = settings.name(read.node);
             let text = format!("{reason}, but {node} lacks it at the end");
-            Some(Finding::new("Missing value", text, history, &[add, index]))
+            Some(Finding::of(
+                FindingKind::MissingValue,
+                text,
+                history,
+                &[add, index],
+            ))
         })
     })
 }

@@ -8,7 +8,7 @@ use faultline_derive::Choice;
 use faultline_runtime::code::Datum;
 
 use super::{Index, Workload};
-use crate::host::finding::{Finding, Safety};
+use crate::host::finding::{Finding, FindingKind, Safety};
 use crate::host::highlights::Highlights;
 use crate::host::history::{History, Request, final_reads, numbered, transaction_name};
 use crate::host::message::{Body, int, items, plain};
@@ -300,7 +300,15 @@ pub fn explain(violation: &Violation, history: &History) -> Finding {
     } else {
         title(anomaly)
     };
+    let is_aborted_read = matches!(
+        anomaly,
+        Anomaly::Read {
+            fault: ReadFault::Aborted,
+            ..
+        }
+    );
     Finding {
+        kind: is_aborted_read.then_some(FindingKind::AbortedTransaction),
         highlights: highlights(anomaly, &involved, transactions),
         ..Finding::new(&title, text, history, &requests)
     }
@@ -520,7 +528,7 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
         })?;
         let name = transaction_name(index);
         let text = format!("{name}'s acknowledged write of {value} to k{key} is gone at the end");
-        let finding = Finding::new("Lost write", text, history, &[index, first]);
+        let finding = Finding::of(FindingKind::LostWrite, text, history, &[index, first]);
         Some(finding.highlighting(format!("k{key}"), &[value]))
     })
 }

@@ -3,7 +3,7 @@
 use faultline_runtime::code::Datum;
 
 use super::{Index, hash};
-use crate::host::finding::Finding;
+use crate::host::finding::{Finding, FindingKind};
 use crate::host::history::History;
 use crate::host::message::Body;
 use crate::host::schema::Field;
@@ -33,7 +33,7 @@ impl Ids {
         (count > 0).then(|| {
             let node = settings.name(history[index].node);
             let text = format!("{node} returned {} again", settings.excerpt(id));
-            Finding::new("Duplicate ID", text, history, &[first, index])
+            Finding::of(FindingKind::DuplicateId, text, history, &[first, index])
         })
     }
 

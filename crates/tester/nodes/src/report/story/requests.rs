@@ -5,7 +5,7 @@ use faultline_runtime::text::shortened;
 use super::store::Store;
 use super::{Story, journal, lost};
 use crate::report::body::Body;
-use crate::{Finding, Message, Outcome, Request, Status};
+use crate::{Finding, FindingKind, Message, Outcome, Request, Status};
 
 const REQUESTS_MAX: usize = 8;
 /// How many calls to other nodes and services are shown, over all the requests.
@@ -45,8 +45,8 @@ pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) {
     if let [first, .., last] = requests[..] {
         story.fault = journal::crash(outcome, last.node, first.start..=last.start);
     }
-    match (finding.name.as_str(), &requests[..], &finding.subject) {
-        ("Duplicate ID", [first, second], Some(id)) => {
+    match (finding.kind, &requests[..], &finding.subject) {
+        (Some(FindingKind::DuplicateId), [first, second], Some(id)) => {
             let first_node = outcome.name(first.node);
             let second_node = outcome.name(second.node);
             let issuers = match story.fault {
@@ -66,7 +66,7 @@ pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) {
                 story.notes.push(SAME_PROCESS_ID_NOTE.into());
             }
         }
-        ("Unavailable", [request], _) => {
+        (Some(FindingKind::Unavailable), [request], _) => {
             story.add_cause(&describe_failure(outcome, request));
         }
         _ => {}

@@ -42,6 +42,7 @@ struct Lane {
     name: Label,
     tone: Tone,
     size: f64,
+    condition: Condition,
     /// The requests in its queue. Under processor sharing, that is every request that it has.
     queued: u32,
     /// Those of them whose caller has timed out.
@@ -64,6 +65,58 @@ impl Lane {
     /// None for a server of the standard size.
     fn size_label(&self) -> Option<String> {
         (self.size != 1.0).then(|| format!("{}× size", number(self.size)))
+    }
+}
+
+/// How a running server differs from a healthy one. A change of speed comes with its degree, such
+/// as "3×".
+enum Condition {
+    Normal,
+    Failing,
+    Slow(String),
+    Fast(String),
+}
+
+impl Condition {
+    fn of(run: &Scene<Service>, member: &Member) -> Self {
+        let settings = run.config();
+        let id = member.id;
+        let configured_slowdown = settings.slowness(member.server.load_factor(id, settings));
+        match configured_slowdown * run.network().slowness(id) {
+            _ if !run.is_up(id) => Self::Normal,
+            _ if member.server.is_rejecting => Self::Failing,
+            // Give no number here. The factor compares only the work, so one this large would be
+            // far from the ratio of the latencies on screen, which include the network.
+            _ if configured_slowdown >= 100.0 => Self::Slow("much".into()),
+            factor @ 9.95.. => Self::Slow(format!("{factor:.0}×")),
+            factor @ 1.05.. => Self::Slow(format!("{}×", libm::round(factor * 10.0) / 10.0)),
+            factor @ ..0.95 => Self::Fast(format!("{:.1}×", 1.0 / factor)),
+            _ => Self::Normal,
+        }
+    }
+
+    fn label(&self) -> String {
+        match self {
+            Self::Slow(degree) => format!("{degree} slower"),
+            Self::Fast(degree) => format!("{degree} faster"),
+            Self::Normal | Self::Failing => self.word().into(),
+        }
+    }
+
+    fn short_label(&self) -> String {
+        match self {
+            Self::Slow(degree) | Self::Fast(degree) => format!("{degree} {}", self.word()),
+            Self::Normal | Self::Failing => self.word().into(),
+        }
+    }
+
+    fn word(&self) -> &'static str {
+        match self {
+            Self::Normal => "",
+            Self::Failing => "failing",
+            Self::Slow(_) => "slow",
+            Self::Fast(_) => "fast",
+        }
     }
 }
 
@@ -125,6 +178,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
                 Tone::Series(if has_lanes { index as u8 % 6 } else { 0 })
             },
             size: settings.size_of(member.id),
+            condition: Condition::of(run, member),
             queued,
             abandoned,
             active: member.active(),
@@ -243,18 +297,6 @@ fn client_node(run: &Scene<Service>) -> TopologyNode {
 fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNode {
     let settings = run.config();
     let id = member.id;
-    let configured_slowdown = settings.slowness(member.server.load_factor(id, settings));
-    let state = match configured_slowdown * run.network().slowness(id) {
-        _ if !run.is_up(id) => String::new(),
-        _ if member.server.is_rejecting => "failing".into(),
-        // Give no number here. The factor compares only the work, so one this large would be far
-        // from the ratio of the latencies on screen, which include the network.
-        _ if configured_slowdown >= 100.0 => "much slower".into(),
-        factor @ 9.95.. => format!("{factor:.0}× slower"),
-        factor @ 1.05.. => format!("{}× slower", libm::round(factor * 10.0) / 10.0),
-        factor @ ..0.95 => format!("{:.1}× faster", 1.0 / factor),
-        _ => String::new(),
-    };
     let station = &member.server.station;
     let first = station.serving(0, run.own_time(id)).next();
     // The arc shows the work that is left, if the worker is serving just one request. It is not
@@ -269,7 +311,7 @@ fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNo
         label: if is_only { "Server" } else { "" }.into(),
         tone: lane.tone,
         role: lane.size_label().unwrap_or_default().into(),
-        state: state.into(),
+        state: lane.condition.label().into(),
         filled: member.active() > 0,
         timer: first.map(|(_, done)| 1.0 - done as f32),
         queue: Some(lane.queued),

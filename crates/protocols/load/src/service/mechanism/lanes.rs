@@ -6,7 +6,7 @@ use faultline_view::mechanism::{ClusterLayout, Pen, Side};
 use faultline_view::{Label, NodeStatus, Tone, Topology};
 
 use super::workers::Card;
-use super::{Flow, LANES_MAX, Lane, Readout, calls, phrase, queue};
+use super::{Condition, Flow, LANES_MAX, Lane, Readout, calls, phrase, queue};
 
 /// The least height of a lane, and the height from which it has room for captions, in units.
 const LANE_HEIGHT_MIN: f32 = 1.5;
@@ -211,19 +211,16 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         let tray = Rect::new(x, spot.center.y - height / 2.0, width, height);
         spot.tray = (width > 0.0).then_some(tray);
         if columns.is_stacked && !is_captioned {
-            let state = &mut cluster.nodes[first + index].state;
-            *state = state.trim_end_matches("er").into();
+            cluster.nodes[first + index].state = lane.condition.short_label().into();
         }
         let node = &mut cluster.nodes[first + index];
         if !node.role.is_empty() && pitch < TALL_LANE_HEIGHT * unit {
             // There is only one line for the size and the speed.
             let size = std::mem::take(&mut node.role);
-            node.state = match node.state.rsplit(' ').next() {
+            node.state = match &lane.condition {
                 _ if node.status != NodeStatus::Up => Label::default(),
-                Some("") | None => size,
-                Some(speed) => {
-                    format!("{}×, {}", number(lane.size), speed.trim_end_matches("er")).into()
-                }
+                Condition::Normal => size,
+                condition => format!("{}×, {}", number(lane.size), condition.word()).into(),
             };
         }
         let is_plain = node.state.is_empty() && node.role.is_empty();

@@ -27,18 +27,8 @@ const PICTURE_SIZE: Size = Size {
 /// The most lines of a program that fit on the first page.
 const MAX_PROGRAM_LINES: usize = 10;
 
-/// [`worksheet`] for a site whose address is not known.
-pub fn sheet(lesson: &Lesson, session: &Session) -> String {
-    worksheet(lesson, session, "")
-}
-
 /// The worksheet for a class: a session's stage, the lesson's address on a site, and the questions
-/// with room for answers.
-pub fn worksheet(lesson: &Lesson, session: &Session, site: &str) -> String {
-    worksheet_with_goals(lesson, session, site, &[])
-}
-
-/// [`worksheet`] for a lesson whose steps with these ids set goals.
+/// with room for answers. `goals` has the ids of the steps that set goals.
 pub fn worksheet_with_goals(
     lesson: &Lesson,
     session: &Session,
@@ -197,12 +187,7 @@ fn caption(lesson: &Lesson, site: &str) -> String {
 }
 
 /// The answer key for the instructor: each step with its answer and the reasons, the solution, and
-/// the notes.
-pub fn key(lesson: &Lesson) -> String {
-    key_with_goals(lesson, &[])
-}
-
-/// [`key`], with the hints and a solution for each of these goals.
+/// the notes. It includes the hints and a solution for each of these goals.
 pub fn key_with_goals(lesson: &Lesson, goals: &[Goal]) -> String {
     let mut parts = vec![element(
         "h1",

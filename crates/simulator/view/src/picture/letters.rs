@@ -1,4 +1,6 @@
 //! Text layout: breaks text into lines that fit a width, each made of pieces in one style.
+//!
+//! [`measure::wrap`] takes one style, whereas these lines continue from one style into the next.
 
 use super::sizes::Sizes;
 use super::{Align, Run, Text, TextSize};

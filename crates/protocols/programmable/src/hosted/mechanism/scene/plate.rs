@@ -87,6 +87,7 @@ fn lines<'a>(
             if row.label.is_empty() { 0.0 } else { gutter },
         ));
     }
+    // Unlike `TextStyle::wrap`, never break within a word: the plate widens to fit it instead.
     let first = lines.len();
     for word in card.caption.split_whitespace().filter(|_| !is_terse) {
         match lines[first..].last_mut() {

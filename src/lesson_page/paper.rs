@@ -85,7 +85,7 @@ fn worksheet(state: &LessonState) -> String {
         });
         handout::edited_worksheet(lesson, session, site, goals, link.as_deref())
     } else {
-        handout::worksheet_with_goals(lesson, session, site, goals)
+        handout::worksheet(lesson, session, site, goals)
     };
     sheet + &handout::printed_questions(lesson)
 }
@@ -97,8 +97,7 @@ pub fn key(lesson: Rc<Lesson>, has_goals: bool) -> Key {
             goals = fetch(&format!("{}.goals.bin", lesson.slug)).await.ok()?;
         }
         Some(pages(
-            handout::key_with_goals(&lesson, &goals)
-                + &handout::closing_questions(&lesson.questions, true),
+            handout::key(&lesson, &goals) + &handout::closing_questions(&lesson.questions, true),
         ))
     })
 }

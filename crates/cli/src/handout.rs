@@ -62,7 +62,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     let ids = &lesson.goal_ids;
     let mut body = if args.key {
-        handout::key_with_goals(lesson, &goals)
+        handout::key(lesson, &goals)
     } else {
         let session = execute(&course, lesson.opening.clone(), program::UNNAMED)?;
         if let Some(edits) = edits_of(sources.files(), lesson) {
@@ -74,7 +74,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             let link = address.map(|address| address.on(&args.site));
             handout::edited_worksheet(lesson, &session, &args.site, ids, link.as_deref())
         } else {
-            handout::worksheet_with_goals(lesson, &session, &args.site, ids)
+            handout::worksheet(lesson, &session, &args.site, ids)
         }
     };
     // On the worksheet, a chart would give the predictions away.

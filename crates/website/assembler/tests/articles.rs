@@ -151,7 +151,7 @@ fn each_key_idea_has_the_same_numbered_rules_in_its_recap_article_and_handout() 
 
         let list = html::blocks(std::slice::from_ref(rules));
         assert!(list.starts_with("<ol>"), "{list}");
-        assert_has(&handout::key_with_goals(lesson, &[]), &[&list]);
+        assert_has(&handout::key(lesson, &[]), &[&list]);
         let article = Article::new(&files, lesson, &Solutions::Shown);
         let [(_, page), _] = edition.files(&article);
         assert_has(&String::from_utf8(page).unwrap(), &[&list]);

@@ -8,7 +8,7 @@ use faultline_e2e::fantoccini::wd::{PrintConfiguration, PrintSize};
 use faultline_e2e::{Page, Visit, visit};
 use faultline_lesson::Lesson;
 use faultline_session::Session;
-use faultline_session::reader::handout::{closing_questions, worksheet_with_goals};
+use faultline_session::reader::handout::{closing_questions, worksheet};
 
 use super::support::cli::faultline;
 use super::support::course;
@@ -63,7 +63,7 @@ fn native_worksheet(lesson: &Lesson) -> Result<String> {
         return Ok(body.to_owned());
     }
     while !session.settle(u64::MAX).reached {}
-    let sheet = worksheet_with_goals(lesson, &session, "", &lesson.goal_ids);
+    let sheet = worksheet(lesson, &session, "", &lesson.goal_ids);
     Ok(sheet + &closing_questions(&lesson.questions, false))
 }
 

@@ -10,7 +10,6 @@ use crate::incidents::Shift;
 
 /// A line of a chart, at the cursor.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Reading<'a> {
     /// Its name.
     pub label: &'a str,

@@ -12,7 +12,6 @@ const HOUR: u64 = 60 * MINUTE;
 
 /// The damage up to a moment.
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Score {
     /// Failed requests.
     pub failed: f64,
@@ -51,7 +50,6 @@ impl fmt::Display for Score {
 
 /// A finished attempt at a response. Its JSON is stored in learners' browsers.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Report {
     /// Whether it met the goal.
     pub is_won: bool,

@@ -55,7 +55,6 @@ pub(crate) struct Sighting {
 
 /// The state of the alert.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-#[non_exhaustive]
 pub enum Health {
     /// It has not fired.
     Quiet,
@@ -67,7 +66,6 @@ pub enum Health {
 
 /// A line of the timeline.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Entry {
     /// When it happened.
     pub at: Time,
@@ -80,7 +78,6 @@ pub struct Entry {
 /// The kind of an [`Entry`].
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum EntryKind {
     /// Something happened.
     Event,

@@ -27,7 +27,6 @@ const PLAYING_SECONDS: f64 = 4.0;
 
 /// A mistake in a kind of problem that one of its draws has brought to light.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[non_exhaustive]
 pub enum ProblemError {
     /// The numbers cannot be drawn.
     #[error(transparent)]

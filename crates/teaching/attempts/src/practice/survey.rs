@@ -12,7 +12,6 @@ const MAX_REPEATS: usize = 300;
 
 /// Why a kind of problem is unfit to give to learners.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[non_exhaustive]
 pub enum Defect {
     /// One of its problems cannot be drawn.
     #[error("with seed {seed}, {why}")]

@@ -263,7 +263,7 @@ fn a_worksheet_has_the_address_and_the_questions_but_no_answers() {
     let course = crate::lessons::course();
     let stage = Session::open(&course, course.run_of("09-bully", 1).unwrap()).unwrap();
     for lesson in &course.lessons {
-        let sheet = handout::worksheet_with_goals(lesson, &stage, "https://example.org/lab/", &[]);
+        let sheet = handout::worksheet(lesson, &stage, "https://example.org/lab/", &[]);
         assert!(sheet.contains(&format!("https://example.org/lab/#/{}", lesson.slug)));
         assert!(
             !sheet.contains(&html::blocks(&lesson.remember)),
@@ -284,10 +284,7 @@ fn a_worksheet_has_the_address_and_the_questions_but_no_answers() {
             let next = &pair[1];
             assert!(!sheet.contains(&html::inlines(&next.say)) || !next.options.is_empty());
             let feedback = html::inlines(&question.feedback);
-            assert!(
-                !sheet.contains(&feedback)
-                    && handout::key_with_goals(lesson, &[]).contains(&feedback)
-            );
+            assert!(!sheet.contains(&feedback) && handout::key(lesson, &[]).contains(&feedback));
             assert!(
                 !sheet.contains(&next.event),
                 "{}: {}",

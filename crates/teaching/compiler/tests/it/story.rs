@@ -138,8 +138,8 @@ fn an_invalid_story_says_what_is_allowed() {
 fn a_handout_escapes_the_storys_text_and_only_the_key_has_the_answer() {
     let lesson = story().lesson(&base()).unwrap();
     let session = Session::open(&Course::default(), lesson.opening.clone()).unwrap();
-    let sheet = handout::worksheet_with_goals(&lesson, &session, "", &[]);
-    let key = handout::key_with_goals(&lesson, &[]);
+    let sheet = handout::worksheet(&lesson, &session, "", &[]);
+    let key = handout::key(&lesson, &[]);
     assert!(sheet.contains("&lt;b&gt;") && !sheet.contains("<b>") && !key.contains("<b>"));
     assert!(key.contains("Answer: Two") && !sheet.contains("Answer"));
 }

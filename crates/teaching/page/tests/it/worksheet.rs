@@ -1,6 +1,6 @@
 //! The worksheet that the page prints for a class.
 
-use faultline_session::reader::handout::worksheet_with_goals;
+use faultline_session::reader::handout::worksheet;
 use faultline_view::svg::escaped;
 
 use crate::support::{BULLY, Tab, assert_says};
@@ -11,7 +11,7 @@ fn goals_have_their_titles_and_a_question_says_when_the_picture_is_of_another_ru
     let tab = Tab::just_opened(BULLY);
     let lesson = tab.state.lesson();
     let goals = &lesson.goal_ids;
-    let sheet = worksheet_with_goals(lesson, tab.session(), "", goals);
+    let sheet = worksheet(lesson, tab.session(), "", goals);
     let section = |id: &str| {
         let index = lesson.steps.iter().position(|step| step.id == id).unwrap();
         let (_, rest) = sheet

@@ -29,17 +29,12 @@ const MAX_PROGRAM_LINES: usize = 10;
 
 /// The worksheet for a class: a session's stage, the lesson's address on a site, and the questions
 /// with room for answers. `goals` has the ids of the steps that set goals.
-pub fn worksheet_with_goals(
-    lesson: &Lesson,
-    session: &Session,
-    site: &str,
-    goals: &[String],
-) -> String {
+pub fn worksheet(lesson: &Lesson, session: &Session, site: &str, goals: &[String]) -> String {
     let picture = html::stage(session, PICTURE_SIZE) + &legend(session);
     pages(lesson, &escaped(&caption(lesson, site)), &picture, goals)
 }
 
-/// [`worksheet_with_goals`] for an edited lesson, with the `link` to it if it is a copy.
+/// [`worksheet`] for an edited lesson, with the `link` to it if it is a copy.
 ///
 /// An instructor may ask about anything that the first step does not show, so the picture must not
 /// show more than that step. It is omitted unless the session is at the first step.
@@ -188,7 +183,7 @@ fn caption(lesson: &Lesson, site: &str) -> String {
 
 /// The answer key for the instructor: each step with its answer and the reasons, the solution, and
 /// the notes. It includes the hints and a solution for each of these goals.
-pub fn key_with_goals(lesson: &Lesson, goals: &[Goal]) -> String {
+pub fn key(lesson: &Lesson, goals: &[Goal]) -> String {
     let mut parts = vec![element(
         "h1",
         &format!("Key: {}", isolated_html(&lesson.title)),

@@ -142,7 +142,8 @@ fn a_quiz_that_cannot_be_written_is_refused() {
         reply.out.is_empty() && reply.err.contains("--site"),
         "{reply:?}"
     );
-    assert!(!scratch.read("q.xml").contains("href"));
+    // A picture in Base64 may spell "href" by chance, but it has no spaces.
+    assert!(!scratch.read("q.xml").contains(" href"));
 }
 
 #[test]

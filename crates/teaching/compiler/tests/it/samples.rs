@@ -126,6 +126,8 @@ fn an_incremental_sweep_matches_each_seed_run_alone() {
     let lab: Metrics = session.lab(0).metrics();
     let outcome = session.measure();
     for (name, value) in &lab {
-        assert_eq!(outcome.number(0, name), Number::of(value), "{name}");
+        // No node has had to catch up.
+        let expected = Number::of(value).filter(|_| &**name != "catch_up_ms");
+        assert_eq!(outcome.number(0, name), expected, "{name}");
     }
 }

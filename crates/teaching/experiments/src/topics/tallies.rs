@@ -139,7 +139,7 @@ pub(super) const RPC: Tallies = Tallies {
             "execution is a duplicate",
             "executions are duplicates",
         ],
-        ["lost", "request never runs", "requests never run"],
+        ["lost", "request fails to run", "requests fail to run"],
         [
             "unknown",
             "request runs without its client knowing",

@@ -8,7 +8,8 @@ use faultline_systems::{Lab, ParamKind, ParamSpec, Value};
 
 use crate::cause::setting_phrase;
 use crate::measured::Measured;
-use crate::{Outcome, Summary, topics};
+use crate::topics::Topic;
+use crate::{Outcome, Summary};
 
 /// The most events to spend on all the candidates together.
 const EVENTS_MAX: u64 = 400_000;
@@ -23,6 +24,8 @@ pub struct Advice {
     trial: Option<(String, [Outcome; 2])>,
     /// The end of the sentence's period, which is the only one that matters.
     end: Time,
+    /// Looking it up in `advance` would put every topic's code into the page's first download.
+    topic: Option<&'static dyn Topic>,
     events: u64,
 }
 
@@ -58,6 +61,7 @@ impl Advice {
                 .map(candidate)
                 .collect(),
             end: after.end(),
+            topic: Some(measured.topic),
             ..Self::default()
         }
     }
@@ -88,7 +92,7 @@ impl Advice {
             return None;
         }
         let (words, outcomes) = self.trial.take()?;
-        let topic = topics::of(session.system().name);
+        let topic = self.topic?;
         let [before, after] = outcomes.map(|outcome| {
             let mut metrics = outcome.labs()[0].metrics();
             metrics.retain(|(name, _)| topic.is_outcome(name));

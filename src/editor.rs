@@ -1,6 +1,7 @@
 //! *Edit a copy*: the editor of lessons and stories, which loads on demand. Its logic is in
 //! `faultline_saved_work::edits`.
 
+mod adding;
 mod copies;
 mod draft;
 mod files;
@@ -11,6 +12,7 @@ pub mod linked;
 mod list;
 mod options;
 mod preview;
+mod scene;
 mod screen;
 mod share;
 mod source;
@@ -20,7 +22,7 @@ mod top;
 use std::rc::Rc;
 
 use faultline_lesson::Lesson;
-use faultline_saved_work::edits::Capture;
+use faultline_saved_work::edits::{Capture, Edits, Entry};
 use faultline_session::sharing::{Address, Story};
 use futures_util::future::join;
 use web_sys::File;
@@ -38,6 +40,7 @@ use crate::lesson_page::remote::StateReader;
 pub struct Entries {
     screen: fn(Site, Address) -> Html,
     open_files: fn(Vec<File>, Rc<Handover>, Callback<String>),
+    add_to_story: fn(Callback<(), Option<Entry>>) -> Html,
 }
 
 lazy! { editor:
@@ -45,6 +48,7 @@ lazy! { editor:
         Ok(&Entries {
             screen: |site, address| html! { <screen::Screen {site} {address} /> },
             open_files: files::open,
+            add_to_story: |capture| html! { <adding::AddToStory {capture} /> },
         })
     }
 }
@@ -61,7 +65,10 @@ pub enum Request {
     /// Open the latest copy, and add this captured moment as a new step.
     Moment(Box<Capture>),
     NewCopy,
-    NewStory,
+    /// A new story, with this as its first step.
+    NewStory(Option<Box<Entry>>),
+    /// A story of format 9 that has been converted.
+    Converted(Box<Edits>),
     /// The text of a file of edits.
     File(String),
     /// A story in the format of earlier releases.
@@ -70,7 +77,7 @@ pub enum Request {
     Folder(Box<(Story, Lesson)>),
 }
 
-/// The editor's address for a lesson or a playground.
+/// The editor's address for a lesson, or for the stories.
 pub fn address_of(slug: &str) -> String {
     format!("#/{slug}?edit")
 }
@@ -100,6 +107,13 @@ pub fn add_moment(lesson: &StateReader, handover: &Handover) {
     if let Some((address, capture)) = lesson.read(|state| (address_for(state), state.capture())) {
         go_with(handover, &address, Request::Moment(Box::new(capture)));
     }
+}
+
+/// The content of *Add to a story*, which calls `capture` once.
+pub fn add_to_story(capture: Callback<(), Option<Entry>>) -> Html {
+    let content = move |entries: &'static Entries| (entries.add_to_story)(capture.clone());
+    let content = Callback::from(content);
+    html! { <Part<Entries> {content} /> }
 }
 
 /// Opens a file of edits or a story's zip file in the editor, or says why not.

@@ -11,9 +11,14 @@ mod resume;
 mod runner;
 mod screen;
 mod share;
+mod story;
 mod top;
 
-use faultline_hashes::ADDRESS;
+use std::pin::Pin;
+use std::rc::Rc;
+
+use faultline_experiments::story_results::HashStep;
+use faultline_hashes::{ADDRESS, Playground};
 use faultline_session::sharing::Address;
 use futures_util::future::join;
 use yew::prelude::*;
@@ -28,12 +33,35 @@ pub const TITLE: &str = "Hash playground";
 /// The system whose lessons lead here.
 pub const SYSTEM: &str = "sharding";
 
-/// The playground's entry point.
-pub struct Hashes(fn(Site) -> Html);
+/// The playground's entry points.
+pub struct Hashes {
+    screen: fn(Site, Option<Staged>) -> Html,
+    /// Computes all the results at an address in the background.
+    pub finish: fn(String) -> Finishing,
+}
+
+type Finishing = Pin<Box<dyn Future<Output = Option<(HashStep, Rc<Playground>)>>>>;
+
+/// A story's step, which shows only the playground's results.
+#[derive(Clone)]
+pub struct Staged {
+    pub address: AttrValue,
+    /// Those results, if they were computed in advance.
+    pub finished: Option<Rc<Playground>>,
+}
+
+impl PartialEq for Staged {
+    fn eq(&self, other: &Self) -> bool {
+        self.address == other.address
+    }
+}
 
 lazy! { hashes:
     fn load() -> Result<&'static Hashes, LoadFailed> {
-        Ok(&Hashes(|site| html! { <screen::Screen {site} /> }))
+        Ok(&Hashes {
+            screen: |site, staged| html! { <screen::Screen {site} {staged} /> },
+            finish: |address| Box::pin(story::finish(address)),
+        })
     }
 }
 
@@ -64,6 +92,19 @@ pub fn header_link() -> El {
 /// The page, which opens afresh for each visit.
 pub fn page(site: &Site, visit: u32) -> Html {
     let site = site.clone();
-    let content = Callback::from(move |hashes: &'static Hashes| hashes.0(site.clone()));
+    let content =
+        Callback::from(move |hashes: &'static Hashes| (hashes.screen)(site.clone(), None));
     html! { <Part<Hashes> key={visit} {content} /> }
+}
+
+/// The results at one of the playground's addresses, with or without their verdict.
+pub fn in_story(site: &Site, staged: Staged, has_verdict: bool) -> Html {
+    let site = site.clone();
+    let content =
+        move |hashes: &'static Hashes| (hashes.screen)(site.clone(), Some(staged.clone()));
+    let content = Callback::from(content);
+    el("div")
+        .class_if("hashes staged", !has_verdict, "unsaid")
+        .child(html! { <Part<Hashes> {content} /> })
+        .into()
 }

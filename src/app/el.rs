@@ -172,6 +172,11 @@ impl El {
         self.listen(Rc::new(yew::html::onchange::Wrapper::new(callback)))
     }
 
+    /// Calls back when a `details` element has opened or closed.
+    pub fn on_toggle(self, callback: Callback<Event>) -> Self {
+        self.listen(Rc::new(yew::html::ontoggle::Wrapper::new(callback)))
+    }
+
     /// Calls back on every change.
     pub fn on_input(self, callback: Callback<InputEvent>) -> Self {
         self.listen(Rc::new(yew::html::oninput::Wrapper::new(callback)))

@@ -57,7 +57,7 @@ fn not_found(site: &Site, title: &'static str, why: String) -> Html {
 fn broken_link(site: &Site, lesson: LessonEntry, why: &OpenError) -> Html {
     let (title, why) = match why {
         OpenError::Run(why) => ("This run cannot be opened", why.to_string()),
-        OpenError::Copy(why) => ("This copy cannot be opened", why.clone()),
+        OpenError::Copy(why) => ("This copy or story cannot be opened", why.clone()),
         OpenError::LoadFailed => ("This run cannot be opened", "it did not load".to_owned()),
     };
     if !lesson.is_in_course() {

@@ -21,6 +21,8 @@ pub struct OpenCopy {
     pub files: Vec<(String, Vec<u8>)>,
     /// The course's outline, with this copy in place of its lesson.
     pub outline: Arc<Outline>,
+    /// Set if it is a story whose steps have scenes.
+    pub story: Option<&'static crate::lesson_page::story::StoryParts>,
 }
 
 thread_local! {

@@ -7,10 +7,11 @@ use faultline_saved_work::copies::Saved;
 use faultline_saved_work::edits::Edits;
 use faultline_session::sharing::Story;
 use web_sys::HtmlInputElement;
+use yew::html::Scope;
 use yew::prelude::*;
 
 use super::draft::{date_of, earlier_stories, saved_copies};
-use super::screen::Open;
+use super::screen::{Msg, Open, Screen};
 use super::{Request, address_of, files, go_with};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
@@ -25,13 +26,15 @@ struct Props {
     /// The id of the copy that is open, if it has been saved.
     open: Option<String>,
     handover: Rc<Handover>,
+    on_new_story: Callback<MouseEvent>,
 }
 
-pub fn content(open: &Open, handover: &Rc<Handover>) -> Html {
+pub fn content(open: &Open, handover: &Rc<Handover>, link: &Scope<Screen>) -> Html {
+    let on_new_story = link.callback(|_| Msg::NewStory);
     let slug = open.source.lesson().slug.clone();
     let is_lesson = open.source.is_lesson;
     let open = open.draft.saved.as_ref().map(|saved| saved.id.clone());
-    html! { <Copies {slug} {is_lesson} {open} handover={Rc::clone(handover)} /> }
+    html! { <Copies {slug} {is_lesson} {open} {on_new_story} handover={Rc::clone(handover)} /> }
 }
 
 #[component]
@@ -70,13 +73,12 @@ fn Copies(props: &Props) -> Html {
         row(saved, edits, status, &on_deleted)
     });
     let stories = earlier_stories(&props.slug);
-    let rows: Vec<_> = copies
-        .chain(
-            stories
-                .into_iter()
-                .map(|story| legacy_story_row(story, &editor_address, Rc::clone(handover))),
-        )
-        .collect();
+    let rows: Vec<_> =
+        copies
+            .chain(stories.into_iter().map(|(slug, story)| {
+                legacy_story_row(story, &address_of(&slug), Rc::clone(handover))
+            }))
+            .collect();
     let text = if rows.is_empty() {
         "Nothing is saved yet. A copy is saved as soon as you change it."
     } else {
@@ -109,15 +111,18 @@ fn Copies(props: &Props) -> Html {
                 .is_lesson
                 .then(|| start("new-copy", "Start a new copy", || Request::NewCopy)),
         )
-        .child(start("new-story", "Start a story", || Request::NewStory));
-    let another =
-        el("section")
-            .class("share-part")
-            .child(el("h3").text("Start another"))
-            .child(el("p").class("muted").text(
-                "A copy begins with the lesson's steps. A story has only those that you add.",
-            ))
-            .child(starters);
+        .child(
+            button_of("btn", "Start a story")
+                .id("new-story")
+                .on_click(props.on_new_story.clone()),
+        );
+    let another = el("section")
+        .class("share-part")
+        .child(el("h3").text("Start another"))
+        .child(el("p").class("muted").text(
+            "A copy begins with the lesson's steps. A story begins with what is in the preview.",
+        ))
+        .child(starters);
     let label = "Choose a file of edits, a story's zip file or the files in its folder.";
     let opener = el("section")
         .class("share-part")
@@ -165,8 +170,9 @@ fn row(saved: &Saved, edits: &Edits, status: RowStatus, on_deleted: &Callback<St
         .lesson(&edits.lesson)
         .map_or(&edits.lesson, |lesson| &lesson.title);
     let (kind, untitled) = match edits.story {
-        Some(_) => ("A story on", "Untitled story"),
-        None => ("A copy of", &**lesson),
+        Some(_) if edits.has_scenes() => ("A story".to_owned(), "Untitled story"),
+        Some(_) => (format!("A story on {lesson}"), "Untitled story"),
+        None => (format!("A copy of {lesson}"), &**lesson),
     };
     let title = edits.title().unwrap_or(untitled).to_owned();
     let history = history(saved, &date_of(saved));
@@ -175,7 +181,7 @@ fn row(saved: &Saved, edits: &Edits, status: RowStatus, on_deleted: &Callback<St
     } else {
         "not downloaded"
     };
-    let about = format!("{kind} {lesson}, {history}, {downloaded}");
+    let about = format!("{kind}, {history}, {downloaded}");
     let shown_title = if status.is_default {
         format!("{title} (your default)")
     } else {

@@ -3,8 +3,10 @@
 use std::cell::RefCell;
 
 use faultline_page::versions::OtherVersion;
+use faultline_run::is_name;
+use faultline_saved_work::Store as _;
 use faultline_saved_work::copies::{Origin, Saved};
-use faultline_saved_work::edits::{Editor, Edits, Place};
+use faultline_saved_work::edits::{Editor, Edits, Place, STORY};
 use faultline_session::sharing::{Address, Story};
 use wasm_bindgen::JsValue;
 
@@ -61,9 +63,33 @@ pub fn saved_copies() -> Vec<(Saved, Edits)> {
     all.map(|(edits, saved)| (saved, edits)).collect()
 }
 
-/// The stories that earlier releases saved on a lesson.
-pub fn earlier_stories(slug: &str) -> Vec<Story> {
-    storage::read(&format!("faultline.stories.{slug}"), Story::list_from_text)
+/// Every story that this page has, whether or not the browser has saved it.
+pub fn own_stories() -> impl Iterator<Item = Edits> {
+    let unsaved =
+        UNSAVED.with_borrow(|all| Vec::from_iter(all.iter().map(|(_, edits)| edits.clone())));
+    let saved = saved_copies().into_iter().map(|(_, edits)| edits);
+    saved.chain(unsaved).filter(Edits::has_scenes)
+}
+
+/// The stories that earlier releases saved on a lesson or a playground, each with that one's name.
+/// The editor of stories lists them all.
+pub fn earlier_stories(slug: &str) -> Vec<(String, Story)> {
+    let of_key = |key: String| {
+        let name = key
+            .strip_prefix("faultline.stories.")
+            .filter(|name| is_name(name))?;
+        let stories =
+            (name == slug || slug == STORY).then(|| storage::read(&key, Story::list_from_text))?;
+        Some(Vec::from_iter(
+            stories.into_iter().map(|story| (name.to_owned(), story)),
+        ))
+    };
+    Local
+        .keys()
+        .into_iter()
+        .filter_map(of_key)
+        .flatten()
+        .collect()
 }
 
 impl Draft {
@@ -86,6 +112,7 @@ impl Draft {
             None
         });
         let blank = || match &source.published {
+            _ if slug == STORY => Edits::next_story(&Local),
             _ if !source.is_lesson => original.new_story(),
             Some(file) => Edits::from_text(file).unwrap_or_else(|_| Edits::of(slug)),
             None => Edits::of(slug),
@@ -98,9 +125,17 @@ impl Draft {
             existing.map_or((None, edits), |(saved, edits)| (Some(saved), edits))
         };
         let wants_latest = matches!(request, None | Some(Request::Moment(_)));
+        // All stories share one slug, so the address must not name another of them.
+        let is_meant = |saved: &Option<Saved>, edits: &Edits| match &linked {
+            _ if slug != STORY => true,
+            Some(linked) => linked.without_notes() == edits.without_notes(),
+            None => id.is_empty() || saved.as_ref().is_some_and(|saved| saved.id == id),
+        };
         let unsaved = UNSAVED.with_borrow_mut(|all| {
-            all.extract_if(.., |(_, edits)| wants_latest && edits.lesson == *slug)
-                .next()
+            all.extract_if(.., |(saved, edits)| {
+                wants_latest && edits.lesson == *slug && is_meant(saved, edits)
+            })
+            .next()
         });
         let is_unsaved = unsaved.is_some();
         let opened_by = match request {
@@ -112,7 +147,14 @@ impl Draft {
         };
         let (saved, edits) = unsaved.unwrap_or_else(|| match (&request, linked) {
             (Some(Request::NewCopy), _) => (None, blank()),
-            (Some(Request::NewStory), _) => (None, original.new_story()),
+            (Some(Request::NewStory(step)), _) => {
+                let mut story = blank();
+                if let Some(step) = step {
+                    story.append((**step).clone(), dom::now_ms());
+                }
+                (None, story)
+            }
+            (Some(Request::Converted(story)), _) => find((**story).clone(), &Edits::eq),
             (Some(Request::File(text)), _) => find(
                 Edits::from_draft(text).unwrap_or_else(|_| blank()),
                 &Edits::eq,
@@ -122,7 +164,7 @@ impl Draft {
                 find(original.edits_of_folder(&folder.0, &folder.1), &Edits::eq)
             }
             (_, Some(linked)) => find(linked, &|existing, linked| {
-                existing.without_notes() == *linked
+                existing.without_notes() == linked.without_notes()
             }),
             (_, None) => {
                 let latest = named.or_else(|| copies.first().cloned());
@@ -167,7 +209,11 @@ impl Draft {
             .follow(Address::step_in(fragment).unwrap_or_default());
         match request {
             Some(Request::Moment(capture)) => self.editor.add_step(Some(&capture), dom::now_ms()),
-            Some(Request::Story(_)) if self.saved.is_none() => self.write(),
+            Some(Request::Story(_) | Request::Converted(_) | Request::NewStory(Some(_)))
+                if self.saved.is_none() =>
+            {
+                self.write()
+            }
             _ => {}
         }
         self.save();
@@ -269,6 +315,11 @@ impl Drop for Draft {
 fn linked(source: &Source, address: &Address) -> Result<Option<Edits>, String> {
     if let Some(story) = address.saved_story().map_err(|why| why.to_string())? {
         return Ok(Some(source.original.edits_of(&story)));
+    }
+    if let Some(file) = source.published.as_ref().filter(|_| !source.is_lesson) {
+        return Edits::from_draft(file)
+            .map(Some)
+            .map_err(|why| why.to_string());
     }
     Edits::in_address(address).map_err(|why| why.to_string())
 }

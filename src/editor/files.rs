@@ -52,7 +52,7 @@ pub async fn bytes_of(file: &File, limit: usize) -> Result<Vec<u8>, String> {
 async fn edits(file: &File) -> Result<(String, Request), String> {
     let text = decode(&bytes_of(file, MAX_BYTES).await?).map_err(|why| why.to_string())?;
     let mut edits = Edits::from_draft(&text).map_err(|why| why.to_string())?;
-    if LessonEntry::find(&edits.lesson).is_none() {
+    if !edits.has_scenes() && LessonEntry::find(&edits.lesson).is_none() {
         // This site lacks the lesson. A story has its own steps, so it can still be opened on its
         // system's playground.
         let system = edits.story.as_ref().map(|story| story.system.clone());

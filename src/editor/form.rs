@@ -118,7 +118,8 @@ impl Open {
         let place = editor.selected();
         let fields = el("div")
             .class("fields")
-            .children(main.into_iter().map(field));
+            .children(main.into_iter().map(field))
+            .child_some(self.slider_choice(link));
         // Key the fields by the selected item, so that Yew creates new elements for each form.
         // Otherwise the browser's own state of a field would carry over to the next form.
         let fields = html! { <div key={format!("{place:?}")}>{ Html::from(fields) }</div> };
@@ -157,6 +158,13 @@ impl Open {
     fn stage_advice(&self) -> Option<El> {
         let editor = self.editor();
         let advice = match editor.selected() {
+            _ if editor.asks_about_earlier_run() => {
+                "The class sees the earlier run while it answers, and the comparison afterwards."
+            }
+            _ if editor.asks_before_result() => {
+                "The class sees the run up to this moment while it answers, and all of it afterwards."
+            }
+            _ if editor.edits().has_scenes() => return None,
             Place::Step(_) if editor.is_added() => {
                 "To change what this step shows, act on the stage in the preview or move its \
                  timeline, then press \u{201c}Use the preview\u{2019}s moment\u{201d}. What you \
@@ -235,6 +243,10 @@ impl Open {
             .child(input)
             .child(notes)
             .child_some(
+                self.sentence_choice(link)
+                    .filter(|_| field == Field::Narration),
+            )
+            .child_some(
                 self.phone_question(link)
                     .filter(|_| field == Field::Narration),
             )
@@ -285,10 +297,17 @@ impl Open {
             .any(|row| row.place == *place && row.is_orphan);
         if editor.is_added() || is_orphan {
             let is_movable = matches!(place, Place::Step(_)) && !is_orphan;
-            let moves = [
+            let reopen = editor.edits().has_scenes().then(|| {
+                button_of("btn", "Open in its playground")
+                    .id("reopen")
+                    .on_click(link.callback(|_| Msg::Reopen))
+            });
+            let recapture = (!editor.asks_about_earlier_run()).then(|| {
                 button_of("btn", "Use the preview\u{2019}s moment")
                     .id("recapture")
-                    .on_click(link.callback(|_| Msg::Recapture)),
+                    .on_click(link.callback(|_| Msg::Recapture))
+            });
+            let moves = [
                 action(link, "move-up", "Move up", |editor| editor.move_step(true))
                     .state("aria-disabled", !editor.can_move(true)),
                 action(link, "move-down", "Move down", |editor| {
@@ -296,14 +315,13 @@ impl Open {
                 })
                 .state("aria-disabled", !editor.can_move(false)),
             ];
-            return row
-                .children(moves.into_iter().filter(|_| is_movable))
-                .child(action(
-                    link,
-                    "delete-added",
-                    format!("Delete this {kind}"),
-                    Editor::restore,
-                ));
+            let buttons = reopen.into_iter().chain(recapture).chain(moves);
+            return row.children(buttons.filter(|_| is_movable)).child(action(
+                link,
+                "delete-added",
+                format!("Delete this {kind}"),
+                Editor::restore,
+            ));
         }
         let verb = if editor.is_skipped() {
             "Include"

@@ -42,6 +42,8 @@ pub struct Report {
     pub is_changed: bool,
     /// The step's bold phrases that match nothing on the stage.
     pub unmarked: Vec<Unmarked>,
+    /// The page's sentence on the result of a story's step.
+    pub sentence: Option<String>,
 }
 
 #[derive(Default)]
@@ -98,9 +100,14 @@ fn capture() -> Option<()> {
     element()?.set_attribute(CAPTURE, &json).ok()
 }
 
+/// The editor's latest request, if this page is its preview.
+pub(super) fn request() -> Option<PreviewRequest> {
+    serde_json::from_str(&element()?.get_attribute(REQUEST)?).ok()
+}
+
 fn handle_request() -> Option<()> {
     let frame = element()?;
-    let request: PreviewRequest = serde_json::from_str(&frame.get_attribute(REQUEST)?).ok()?;
+    let request = request()?;
     match PREVIEW.with_borrow(|preview| preview.shown.clone()) {
         Some((shown_request, step)) if shown_request == request => report(&frame, request, &step),
         _ => update_in_place(&request).or_else(|| reopen(request)),
@@ -112,7 +119,10 @@ fn update_in_place(request: &PreviewRequest) -> Option<()> {
     let (source, open) = PREVIEW.with_borrow(|preview| preview.open.clone())?;
     let address = Address::parse(&request.address).ok()?;
     let current = copy::current()?;
-    let edits = Edits::in_address(&address).ok()??;
+    let edits = match &request.file {
+        Some(file) => Edits::from_draft(file).ok()?,
+        None => Edits::in_address(&address).ok()??,
+    };
     let code = address.edits()?;
     let new = LessonCopy::new(&source.original, &edits, code);
     let is_step = new.lesson.steps.iter().any(|step| step.id == request.step);
@@ -160,6 +170,9 @@ fn report(frame: &Element, request: PreviewRequest, shown_step: &str) -> Option<
             is_changed: !state.activity().has_stage()
                 && state.walkthrough().is_off_script(state.session()),
             unmarked: state.unmarked(),
+            sentence: (state.scene_report())
+                .filter(|report| report.progress.is_none())
+                .and_then(|report| Some(report.sentence?.to_string())),
         }
     })?;
     let json = serde_json::to_string(&report).ok()?;

@@ -44,8 +44,25 @@ impl Open {
             )
             .on_click(link.callback(|_| Msg::AddStep));
         let adders = if editor.can_add() {
+            let is_on_one_system = editor.edits().story.is_some() && !editor.edits().has_scenes();
+            let convert = is_on_one_system.then(|| {
+                button_of("btn", "Convert it for any systems")
+                    .id("convert")
+                    .set(
+                        "title",
+                        "Makes a copy that can take steps from any playground",
+                    )
+                    .on_click(link.callback(|_| Msg::Convert))
+            });
+            let playgrounds = editor.edits().has_scenes().then(|| {
+                button_of("btn", "Add from a playground")
+                    .id("add-from-playground")
+                    .on_click(link.callback(|_| Msg::AddFromPlayground))
+            });
+            let has_stage = !editor.edits().has_scenes() || !editor.edits().steps.is_empty();
             el("div")
-                .child(add_step)
+                .child_some(has_stage.then_some(add_step))
+                .child_some(convert.or(playgrounds))
                 .child_some(editor.edits().story.is_none().then(add_question))
         } else {
             el("p").text(format!(
@@ -100,7 +117,12 @@ impl Open {
             )
             .flag("data-skipped", row.is_left_out)
             .child_some(number)
-            .child(el("span").class("place-title").text(row.title.clone()))
+            .child(
+                el("span")
+                    .class("place-title")
+                    .text(row.title.clone())
+                    .child_some(row.system.map(|system| el("small").text(system))),
+            )
             .child(
                 el("span")
                     .class_if("place-sign", row.needs_attention, "fault")

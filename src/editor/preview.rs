@@ -1,7 +1,7 @@
 //! The preview: the real lesson page in a frame, or a card for the texts that have no stage.
 
 use faultline_page::preview::{Aspect, PreviewRequest, Unmarked};
-use faultline_saved_work::edits::{Capture, Editor, Field, Place};
+use faultline_saved_work::edits::{Capture, Editor, Field, Place, StoryName};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Reflect;
@@ -52,6 +52,8 @@ pub struct Preview {
     /// The request that was last sent to the frame.
     sent: Option<PreviewRequest>,
     unmarked: Vec<Unmarked>,
+    /// The page's sentence on the open step's result.
+    pub sentence: Option<String>,
     /// Whether the instructor has changed the run in it.
     pub is_changed: bool,
     frame: NodeRef,
@@ -82,13 +84,14 @@ impl Preview {
             .is_some_and(|request| request.step != *step)
         {
             self.unmarked.clear();
+            self.sentence = None;
             self.is_changed = false;
         }
         self.request = editor
             .edits()
-            .to_address()
-            .ok()
+            .to_own_address()
             .map(|address| PreviewRequest {
+                file: StoryName::in_address(&address).map(|_| editor.edits().to_text()),
                 address: address.to_string(),
                 step: step.clone(),
                 aspect: match (field, editor.selected()) {
@@ -118,6 +121,7 @@ impl Preview {
         } else {
             Vec::new()
         };
+        self.sentence = report.sentence.filter(|_| shows_open_step);
         self.is_changed = report.is_changed;
         report.moved_to
     }

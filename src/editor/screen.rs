@@ -2,20 +2,20 @@
 
 use std::rc::Rc;
 
-use faultline_saved_work::edits::{Editor, Edits, Field, Place};
+use faultline_saved_work::edits::{Editor, Edits, Entry, Field, Place, STORY};
 use faultline_session::sharing::Address;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast as _;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::draft::Draft;
+use super::draft::{Draft, own_stories};
 use super::preview::{Device, Preview};
 use super::source::Source;
-use super::{copies, linked, share};
+use super::{Request, adding, address_of, copies, go_with, linked, share};
 use crate::app::el::el;
 use crate::app::{Site, dom, header, opening, splash};
-use crate::content::LoadFailed;
+use crate::content::{LoadFailed, OpenError, systems};
 use crate::workspace::download::File;
 
 const TITLE: &str = "Edit a copy";
@@ -78,6 +78,14 @@ pub enum Msg {
     Focused(Field),
     AddStep,
     Recapture,
+    /// Opens the selected step of a story in its playground.
+    Reopen,
+    /// Leaves for the playgrounds, whose next step is to go into this story.
+    AddFromPlayground,
+    /// Starts a story with what is in the preview.
+    NewStory,
+    /// Opens a story on one system as a story that can have any.
+    Convert,
     Show(Option<Dialog>),
     Column(Column),
     Device(Device),
@@ -133,8 +141,10 @@ impl Component for Screen {
             (Msg::Retry, open) => {
                 *open = Err(Closed::Loading);
                 site.on_present.emit(false);
-                let (slug, system) = slug_and_system(address);
-                let loaded = async move { Source::load(&slug, &system).await };
+                adding::forget_reopened();
+                let request = site.handover.editor_request.take();
+                let loaded = load(address.clone(), requested_story(request.as_ref()));
+                site.handover.editor_request.set(request);
                 let loaded = async { Msg::Loaded(loaded.await.map(|source| source.map(Rc::new))) };
                 ctx.link().send_future(loaded);
             }
@@ -177,6 +187,43 @@ impl Component for Screen {
             }
         }
     }
+}
+
+/// The story that a request brings, if any.
+fn requested_story(request: Option<&Request>) -> Option<Edits> {
+    let with_step = |step: &Entry| {
+        let mut story = Edits::story("");
+        story.append(step.clone(), 0).map(|_| story)
+    };
+    match request? {
+        Request::File(text) => Edits::from_draft(text).ok(),
+        Request::Converted(story) => Some(Edits::clone(story)),
+        Request::NewStory(step) => with_step(step.as_ref()?),
+        Request::Moment(capture) => with_step(capture.step.as_ref()?),
+        Request::NewCopy | Request::Story(_) | Request::Folder(_) => None,
+    }
+}
+
+/// Loads the lesson in an address, or the systems of every story that the editor may open there.
+async fn load(address: Address, requested: Option<Edits>) -> Result<Option<Source>, LoadFailed> {
+    let (slug, system) = slug_and_system(&address);
+    if slug != STORY {
+        return Source::load(&slug, &system).await;
+    }
+    // The draft reports a link that cannot be read.
+    let linked = match linked::edits_in(&address).await {
+        Err(OpenError::LoadFailed) => return Err(LoadFailed),
+        linked => linked.ok(),
+    };
+    let published = linked.as_ref().map(Edits::to_text);
+    let own = own_stories().chain(requested).chain(linked);
+    let stories: Vec<_> = own.chain([Edits::story("")]).collect();
+    let names: Vec<_> = stories.iter().flat_map(Edits::systems).collect();
+    let source = Source::of_stories(&names).await?;
+    Ok(source.map(|source| Source {
+        published,
+        ..source
+    }))
 }
 
 /// The slug in an address, and the system whose playground the editor opens if the course has no
@@ -228,7 +275,11 @@ impl Open {
     fn new(ctx: &Context<Screen>, source: Rc<Source>) -> Self {
         let Props { site, address } = ctx.props();
         let draft = Draft::open(&source, address, site.handover.editor_request.take());
-        dom::set_title(&format!("{TITLE}: {}", source.lesson().title));
+        if draft.editor.edits().has_scenes() {
+            dom::set_title("Edit a story");
+        } else {
+            dom::set_title(&format!("{TITLE}: {}", source.lesson().title));
+        }
         let is_blank = draft.editor.is_added() && draft.editor.text(Field::Heading).is_empty();
         let mut open = Self {
             source,
@@ -269,8 +320,9 @@ impl Open {
             }
             Msg::Focused(field) => {
                 // Capture the preview's changed run now, because typing reloads the step's saved
-                // run and would lose the changes.
-                if self.editor().is_added() && std::mem::take(&mut self.preview.is_changed) {
+                // run and would lose the changes. A story's step would lose its earlier run instead.
+                let keeps_changes = self.editor().is_added() && !self.editor().edits().has_scenes();
+                if keeps_changes && std::mem::take(&mut self.preview.is_changed) {
                     self.recapture();
                 }
                 self.field = Some(field);
@@ -283,6 +335,32 @@ impl Open {
                 self.column = Column::Form;
             }
             Msg::Recapture => self.recapture(),
+            Msg::Reopen => {
+                if self.reopen(&site.handover) {
+                    return;
+                }
+            }
+            Msg::AddFromPlayground => {
+                self.draft.prefer();
+                // A story that cannot be saved could not take the step, and a notice now says so.
+                if !self.draft.is_unsaved {
+                    self.draft.save();
+                    return dom::go("#/playgrounds");
+                }
+            }
+            Msg::NewStory => {
+                let capture = self.preview.capture().filter(|_| self.shows_stage());
+                let step = capture.and_then(|capture| capture.step).map(Box::new);
+                return go_with(&site.handover, &address_of(STORY), Request::NewStory(step));
+            }
+            Msg::Convert => {
+                let story = Box::new(self.source.original.with_scenes(self.editor().edits()));
+                return go_with(
+                    &site.handover,
+                    &address_of(STORY),
+                    Request::Converted(story),
+                );
+            }
             Msg::Show(Some(Dialog::Share)) if !self.is_ready("shared") => {}
             Msg::Show(dialog) => self.dialog = dialog,
             Msg::Column(column) => self.column = column,
@@ -292,7 +370,13 @@ impl Open {
                     self.draft.editor.follow(&step);
                 }
             }
-            Msg::Storage => self.draft.follow_storage(),
+            Msg::Storage => {
+                self.draft.follow_storage();
+                if self.lacks_system() {
+                    // Another tab has added a step, so open the saved story afresh with its system.
+                    return dom::announce("hashchange");
+                }
+            }
             Msg::Download => self.download(),
             Msg::Present if self.is_ready("presented") => return self.present(site),
             Msg::Status(message) => self.status = message,
@@ -310,6 +394,16 @@ impl Open {
         }
         self.draft.save();
         self.preview.show(&self.draft.editor, self.field);
+    }
+
+    fn lacks_system(&self) -> bool {
+        let edits = self.editor().edits();
+        let names = edits.systems();
+        let mut needed = systems()
+            .iter()
+            .filter(|(name, _)| names.contains(&name.as_str()));
+        edits.has_scenes()
+            && needed.any(|(name, _)| self.source.original.system_named(name).is_none())
     }
 
     fn recapture(&mut self) {
@@ -336,7 +430,9 @@ impl Open {
             self.status = format!("It cannot be {action} yet. Look at {part}.");
             self.focus = problem.field.map(super::form::id_of);
             self.column = Column::Form;
-        } else if let Err(why) = self.editor().edits().to_link() {
+        } else if let Err(why) = self.editor().edits().to_link()
+            && !self.editor().edits().has_scenes()
+        {
             self.status = format!("It cannot be {action}, because {why}.");
             return false;
         }
@@ -360,7 +456,7 @@ impl Open {
     }
 
     fn present(&self, site: &Site) {
-        if let Ok(address) = self.editor().edits().to_address() {
+        if let Some(address) = self.editor().edits().to_own_address() {
             linked::remember(self.editor().edits());
             dom::enter_full_screen();
             site.on_present.emit(true);
@@ -386,13 +482,17 @@ impl Open {
             let (id, title, content) = match dialog {
                 Dialog::Share => (
                     "copy-share-dialog",
-                    "Share your copy",
+                    if self.editor().edits().story.is_some() {
+                        "Share your story"
+                    } else {
+                        "Share your copy"
+                    },
                     share::content(self, link),
                 ),
                 Dialog::Copies => (
                     "copies-dialog",
                     "Your copies and stories",
-                    copies::content(self, &site.handover),
+                    copies::content(self, &site.handover, link),
                 ),
             };
             html! { <crate::app::dialog::Dialog {id} {title} {content} {on_close} /> }

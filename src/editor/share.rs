@@ -1,7 +1,10 @@
 //! The dialog with the copy's link, and the other ways to hand it on.
 
+use std::rc::Rc;
+
+use faultline_lesson::Lesson;
 use faultline_lesson::parser::folder::EDITS_FOLDER;
-use faultline_saved_work::edits::Edited;
+use faultline_saved_work::edits::{Edited, StoryName};
 use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -17,9 +20,10 @@ const SHORT_CHARS: usize = 2_000;
 
 pub fn content(open: &Open, link: &Scope<Screen>) -> Html {
     let edits = open.editor().edits();
-    let Ok(address) = edits.to_address() else {
+    let Some(address) = edits.to_own_address() else {
         return Html::default();
     };
+    let fits = StoryName::in_address(&address).is_none();
     let url = address.on(&dom::base_address());
     let long = (url.len() > SHORT_CHARS).then(|| {
         el("p").class("muted").text(format!(
@@ -57,23 +61,36 @@ pub fn content(open: &Open, link: &Scope<Screen>) -> Html {
         .text("Open it as a student would");
     let download = button_of("btn", "Download the file").on_click(link.callback(|_| Msg::Download));
     let file = if edits.story.is_some() {
-        part("Keep it", story_file_help(open.editor().edited())).child(
+        let story = open.editor().edited();
+        let folder = story.fits_folder().then(|| export(open, link));
+        part(
+            "Keep it, or publish it",
+            story_file_help(story, edits.has_scenes()),
+        )
+        .child(
             el("p")
                 .class("row")
-                .child(download)
-                .child(export(open, link)),
+                .child(download.id("story-file"))
+                .child_some(folder),
         )
     } else {
         part("Publish it in your course", format!("If you publish a site of your own, put the file in its folder lessons/{EDITS_FOLDER}, and the site shows your version of the lesson. The file includes your speaker notes, and opens in this editor again."))
             .child(el("p").child(download))
     };
-    el("div")
-        .class("share")
-        .child(el("p").text(
+    let about = if fits {
+        el("p").text(
             "Students open this link on the same site. It holds your changes as they are now, \
              without your speaker notes, so send a new one if you change anything.",
-        ))
-        .child(el("p").class("row link-row").child(field).child(copy))
+        )
+    } else {
+        el("p").class("fault").id("too-long").text(
+            "This story is too long for a link. Send its file instead, or publish it in your course.",
+        )
+    };
+    el("div")
+        .class("share")
+        .child(about)
+        .child_some(fits.then(|| el("p").class("row link-row").child(field).child(copy)))
         .child(
             el("p")
                 .set("role", "status")
@@ -100,11 +117,20 @@ fn part(title: &'static str, text: String) -> El {
         .child(el("p").class("muted").text(text))
 }
 
-fn story_file_help(story: &Edited) -> String {
+fn story_file_help(story: &Edited, can_publish: bool) -> String {
     let mut text =
-        "The file opens in this editor again. A lesson folder is a start for a lesson of \
-        your own, and holds up to eight steps with their feedback and speaker notes."
+        "The file includes your speaker notes. Drop it on any Faultline site to open it."
             .to_owned();
+    if can_publish {
+        text += &format!(
+            " In the folder lessons/{EDITS_FOLDER} of your own course, it is published on the Teach page."
+        );
+    }
+    if !story.fits_folder() {
+        return text;
+    }
+    text += " A lesson folder is a start for a lesson of your own, and holds up to eight steps with \
+        their feedback and speaker notes.";
     let left_out = story.left_out_of_folder();
     if !left_out.is_empty() {
         text += &format!(" It leaves out {}.", left_out.join(", and "));
@@ -116,21 +142,22 @@ fn export(open: &Open, link: &Scope<Screen>) -> El {
     let edited = open.editor().edited();
     let story = edited.to_story();
     let wording = edited.wording();
-    let source = open.source.clone();
+    let base = Rc::new(match edited.lesson.scene(0) {
+        Some(scene) => Lesson::standalone(&scene.run, scene.system.0),
+        None => open.source.lesson().clone(),
+    });
     let link = link.clone();
     button_of("btn", "Export a lesson folder")
         .id("story-export")
         .on_click(Callback::from(move |_| {
             let story = story.clone();
             let wording = wording.clone();
-            let source = source.clone();
+            let base = Rc::clone(&base);
             link.send_future(async move {
-                Msg::Status(
-                    match story_folder::export(story, wording, source.lesson()).await {
-                        Ok(name) => format!("Saved as {name}."),
-                        Err(why) => format!("Not saved: {why}."),
-                    },
-                )
+                Msg::Status(match story_folder::export(story, wording, &base).await {
+                    Ok(name) => format!("Saved as {name}."),
+                    Err(why) => format!("Not saved: {why}."),
+                })
             });
         }))
 }

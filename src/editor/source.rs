@@ -1,5 +1,7 @@
-//! Loading the lesson or the playground that edits apply to.
+//! Loading the lesson, the playground or the systems that edits apply to.
 
+use std::future::ready;
+use std::pin::Pin;
 use std::sync::Arc;
 
 use faultline_lesson::Lesson;
@@ -7,6 +9,7 @@ use faultline_lesson::suite::Suite;
 use faultline_run::Run;
 use faultline_saved_work::edits::Original;
 use faultline_systems::SystemInfo;
+use futures_util::future::try_join;
 use serde::Deserialize;
 
 use crate::content::{
@@ -14,14 +17,15 @@ use crate::content::{
     load_full_lesson, load_system, systems,
 };
 
+type Loading = Pin<Box<dyn Future<Output = Result<Vec<&'static SystemInfo>, LoadFailed>>>>;
+
 /// A lesson as its author wrote it.
 pub struct Source {
     pub original: Original,
-    pub system: &'static SystemInfo,
     /// Whether it is one of the course's lessons, rather than a bare system.
     pub is_lesson: bool,
     /// If the site publishes the lesson with edits, the text of their file. It is empty if the file
-    /// would give a solution away.
+    /// would give a solution away. For the stories, it is the one that the address names.
     pub published: Option<String>,
 }
 
@@ -44,10 +48,30 @@ impl Source {
         let lesson = (reader.standalone)(&run, system);
         Ok(Some(Self {
             original: Original::new(lesson, system, slugs()),
-            system,
             is_lesson: false,
             published: None,
         }))
+    }
+
+    /// Loads those of these systems that the site has, all at once, for stories that show them.
+    pub async fn of_stories(names: &[&str]) -> Result<Option<Self>, LoadFailed> {
+        let known = systems().iter().map(|(name, _)| name.as_str());
+        let wanted = known.filter(|name| names.contains(name));
+        let mut all: Loading = Box::pin(ready(Ok(Vec::new())));
+        for name in wanted {
+            all = Box::pin(async move {
+                let (mut systems, system) = try_join(all, load_system(name)).await?;
+                systems.push(system);
+                Ok(systems)
+            });
+        }
+        Ok(
+            Original::of_stories(all.await?, slugs()).map(|original| Self {
+                original,
+                is_lesson: false,
+                published: None,
+            }),
+        )
     }
 
     async fn of_lesson(entry: &Lesson) -> Result<Self, LoadFailed> {
@@ -80,7 +104,6 @@ impl Source {
         }
         Ok(Self {
             original: Original::new(lesson, system, slugs()),
-            system,
             is_lesson: true,
             published,
         })

@@ -105,6 +105,24 @@ pub fn opening() -> Opening {
     }
 }
 
+/// Opens a story's step, which owes nothing to this tab.
+pub fn staged(address: &str) -> Opening {
+    let (setup, notice) = match Linked::from_address(address) {
+        Some(Ok(linked)) => (linked.setup, None),
+        _ => {
+            let notice = "This step is damaged, so it shows the hash playground as that opens.";
+            (Setup::default(), Some(notice.to_owned()))
+        }
+    };
+    Opening {
+        text: setup.code.to_string(),
+        setup,
+        own_keys: None,
+        is_resumed: false,
+        notice,
+    }
+}
+
 /// Opens with the program that the learner wrote last, if there is one.
 fn latest(own_keys: Option<Rc<[String]>>, notice: Option<String>) -> Opening {
     let mut setup = Setup::default();

@@ -24,16 +24,14 @@ pub struct Runner {
 }
 
 impl Runner {
-    /// Creates a runner, and starts loading the engine in the background.
+    /// Creates a runner, which has no worker until its first batch or restart.
     pub fn new(on_report: Callback<Report>) -> Self {
-        let mut runner = Self {
+        Self {
             wire: None,
             on_report,
             sent_ms: 0.0,
             loading: None,
-        };
-        runner.restart();
-        runner
+        }
     }
 
     /// Ends whatever runs, and prepares a fresh worker.

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::program::{Edit, Program};
 use super::runner::{Report, Runner};
-use super::{own_keys, resume, share, top};
+use super::{Staged, own_keys, resume, share, story, top};
 use crate::app::dialog::Dialog;
 use crate::app::el::el;
 use crate::app::part::Part;
@@ -29,12 +29,15 @@ const ADDRESS_DELAY_MS: u32 = 300;
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub site: Site,
+    /// In a story, the step to show. The page's own address and storage are then left alone.
+    pub staged: Option<Staged>,
 }
 
 #[derive(Clone, Copy)]
 pub enum Modal {
     Keys,
     Share,
+    Story,
     History,
     OtherCode,
     Backup,
@@ -76,9 +79,10 @@ pub struct Screen {
     /// The learner has pressed *Run*, and the program has yet to hash the keys.
     awaits_success: bool,
     modal: Option<Modal>,
-    address_bar: AddressBar,
+    /// None in a story.
+    address_bar: Option<AddressBar>,
     address_timer: Option<Timeout>,
-    _listeners: [EventListener; 2],
+    _listeners: Option<[EventListener; 2]>,
 }
 
 impl Component for Screen {
@@ -87,16 +91,26 @@ impl Component for Screen {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
-        let opening = resume::opening();
+        let staged = ctx.props().staged.as_ref();
+        let is_page = staged.is_none();
+        let opening = staged.map_or_else(resume::opening, |step| resume::staged(&step.address));
         if let Some(notice) = opening.notice {
             ctx.props().site.on_run_notice.emit(notice);
         }
-        if let Keys::Own(keys) = &opening.setup.keys {
+        if let Keys::Own(keys) = &opening.setup.keys
+            && is_page
+        {
             // Keys that came in a link are about to leave the address.
             resume::remember_keys(keys);
         }
+        let versions = if is_page {
+            resume::versions()
+        } else {
+            Vec::new()
+        };
+        let finished = staged.and_then(|step| step.finished.as_deref()).cloned();
         let mut screen = Self {
-            playground: Playground::new(opening.setup, resume::versions()),
+            playground: finished.unwrap_or_else(|| Playground::new(opening.setup, versions)),
             program: Program::new(opening.text, link),
             runner: Runner::new(link.callback(Msg::Report)),
             link: link.clone(),
@@ -107,13 +121,18 @@ impl Component for Screen {
             work: None,
             awaits_success: false,
             modal: None,
-            address_bar: AddressBar::new(),
+            address_bar: is_page.then(AddressBar::new),
             address_timer: None,
-            _listeners: [
-                own_keys::listen_for_drops(link.callback(|message: Msg| message)),
-                top::listen_for_keys(link.clone()),
-            ],
+            _listeners: is_page.then(|| {
+                [
+                    own_keys::listen_for_drops(link.callback(|message: Msg| message)),
+                    top::listen_for_keys(link.clone()),
+                ]
+            }),
         };
+        if is_page {
+            screen.runner.restart();
+        }
         if opening.is_resumed {
             screen.write_address_soon();
         }
@@ -168,7 +187,9 @@ impl Component for Screen {
             Msg::Work => self.advance(),
             Msg::WriteAddress => {
                 let setup = self.playground.setup();
-                self.address_bar.write(Some(&setup.to_page_address()));
+                if let Some(address_bar) = &mut self.address_bar {
+                    address_bar.write(Some(&setup.to_page_address()));
+                }
                 resume::remember_text(self.program.text());
                 resume::remember_chosen_key(&setup.key);
                 return false;
@@ -179,6 +200,10 @@ impl Component for Screen {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let site = &ctx.props().site;
+        if ctx.props().staged.is_some() {
+            let dialog = self.modal.map(|modal| self.dialog(modal, site));
+            return html! { <>{ self.results(site.theme) }{ self.sentence() }{ dialog }</> };
+        }
         let is_busy = self.work.is_some() || self.playground.progress().is_some();
         let main = el("main")
             .id("main")
@@ -233,8 +258,10 @@ impl Screen {
     }
 
     fn write_address_soon(&mut self) {
-        self.address_bar.mark_stale();
-        self.address_timer = Some(self.send_after(ADDRESS_DELAY_MS, Msg::WriteAddress));
+        if let Some(address_bar) = &self.address_bar {
+            address_bar.mark_stale();
+            self.address_timer = Some(self.send_after(ADDRESS_DELAY_MS, Msg::WriteAddress));
+        }
     }
 
     fn advance(&mut self) {
@@ -270,6 +297,11 @@ impl Screen {
                     "Share",
                     html! { <share::Share {setup} is_edited={self.is_edited()} /> },
                 )
+            }
+            Modal::Story => {
+                let setup = self.playground.setup().clone();
+                let content = html! { <story::AddToStory {setup} /> };
+                ("story-dialog", crate::lesson_page::story::ADD, content)
             }
             Modal::OtherCode => (
                 "hash-code-dialog",

@@ -53,6 +53,12 @@ impl Screen {
                 Msg::Open(Some(Modal::Backup))
             }),
         ];
+        let story = |id, class| {
+            button_of(class, crate::lesson_page::story::ADD)
+                .id(id)
+                .on_click(self.link.callback(|_| Msg::Open(Some(Modal::Story))))
+        };
+        let narrow_story = menu::closing(story("more-story", "narrow-only"));
         let share = button_of("plain", "Share")
             .id("share-run")
             .on_click(self.link.callback(|_| Msg::Open(Some(Modal::Share))));
@@ -66,11 +72,12 @@ impl Screen {
                     .class("plain wide-only")
                     .text("Lesson")
             }))
+            .child(story("add-to-story", "plain wide-only"))
             .child(share)
             .child(menu::more(
                 site,
                 [
-                    menu::group("Your program", program),
+                    menu::group("Your program", program.into_iter().chain([narrow_story])),
                     menu::group("The course", related.chain([menu::glossary()])),
                     menu::group("This browser", browser),
                 ],

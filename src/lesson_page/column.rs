@@ -82,6 +82,7 @@ impl PageView<'_> {
                 .settings_notice()
                 .map(|text| text.to_owned().into()),
             revisable: self.state.revisable_setting(),
+            shows_more_settings: Rc::clone(&self.component.shows_more_settings),
             questions: self.questions(),
             is_lesson: !self.state.content().is_playground(),
             period: self.state.result_period(),

@@ -53,6 +53,7 @@ impl PageView<'_> {
             }
             Modal::Steps => ("steps-dialog", "Go to a step"),
             Modal::Share => ("share-dialog", "Share this run"),
+            Modal::Story => ("story-dialog", super::story::ADD),
             Modal::Backup => ("progress-dialog", "Back up or restore"),
             Modal::Help => ("help-dialog", "Help"),
             Modal::WhatIf => ("what-if-dialog", "Plot a sweep"),

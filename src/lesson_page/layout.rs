@@ -192,10 +192,11 @@ impl PageView<'_> {
     pub(super) fn stage(&self) -> El {
         let shows_sweep = self.state.shows_sweep();
         let stage = self.component.stages.view(self.state);
+        let cover = self.component.story.and_then(|parts| (parts.cover)(self));
         stage
             .child_some(self.waiting())
             .set_some("data-shown", shows_sweep.then_some("sweep"))
-            .child_some(shows_sweep.then(|| self.sweep()))
+            .child_some(shows_sweep.then(|| self.sweep()).or(cover))
             .child_some(self.ink())
     }
 

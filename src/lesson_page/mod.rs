@@ -9,7 +9,6 @@ mod commands;
 mod completion;
 pub mod control;
 mod dialogs;
-mod earlier_run;
 mod effects;
 mod end_page;
 mod ending;
@@ -40,6 +39,7 @@ mod settings;
 mod speaker;
 mod stages;
 mod step_picker;
+pub mod story;
 pub mod studio;
 mod sweeps;
 mod text;
@@ -125,8 +125,9 @@ pub struct LessonPage {
     draw_activity: Option<DrawActivity>,
     code_tools: Option<&'static CodeTools>,
     draw_vote: Option<vote::Draw>,
-    /// The notice with a link back to a sweep's chart, if this run was opened from one of its
-    /// points.
+    /// The code that a story's scenes need, if this is such a story.
+    story: Option<&'static story::StoryParts>,
+    /// The notice that leads back to the sweep's chart or the story from which this run was opened.
     way_back: Html,
     /// The sweep's chart that is on the stage, if any.
     staged_chart: StagedChart,
@@ -139,6 +140,8 @@ pub struct LessonPage {
     is_phone: bool,
     /// Whether this browser has an edited copy of the lesson.
     has_copy: bool,
+    /// Whether the reader has unfolded *More settings*, which outlasts a visit to another tab.
+    shows_more_settings: Rc<Cell<bool>>,
     /// The index of the step that was drawn last.
     drawn_step: usize,
     time: NodeRef,
@@ -297,6 +300,7 @@ impl Component for LessonPage {
             draw_activity: None,
             code_tools: None,
             draw_vote: None,
+            story: None,
             way_back: ctx.props().site.handover.way_back.take(),
             staged_chart: StagedChart::default(),
             paper: None,
@@ -304,6 +308,7 @@ impl Component for LessonPage {
             pending_focus: None,
             is_phone: phone::is_phone(),
             has_copy: crate::editor::edited_lessons().contains(&ctx.props().lesson.0.slug),
+            shows_more_settings: Rc::default(),
             drawn_step: 0,
             time: NodeRef::default(),
             scrub: NodeRef::default(),
@@ -404,8 +409,15 @@ impl Component for LessonPage {
             }
             Msg::Resized => {
                 let has_room = self.stages.has_room();
+                let can_shrink = self.stages.can_shrink();
                 let was_phone = std::mem::replace(&mut self.is_phone, phone::is_phone());
-                return self.send(ctx, Message::Resized { has_room }) || was_phone != self.is_phone;
+                return self.send(
+                    ctx,
+                    Message::Resized {
+                        has_room,
+                        can_shrink,
+                    },
+                ) || was_phone != self.is_phone;
             }
             Msg::Speaker(window, signal) => {
                 let is_new = self.speaker.connect(window);
@@ -420,7 +432,11 @@ impl Component for LessonPage {
                 };
             }
             Msg::Print(paper) => {
-                if let Ok(lesson) = &self.lesson {
+                let again = ctx.link().callback(move |()| Msg::Print(paper));
+                let is_early = self
+                    .story
+                    .is_some_and(|parts| (parts.call_when_ready)(again));
+                if !is_early && let Ok(lesson) = &self.lesson {
                     paper.prepare(&lesson.state.borrow(), ctx.link().callback(Msg::Pages));
                 }
             }
@@ -525,6 +541,7 @@ impl LessonPage {
             was_on_end_page: end_page::entry().is_some(),
             guest,
         };
+        self.story = story::parts();
         let (state, effects) = LessonState::open(opening, self.environment(ctx));
         if state.content().is_story() {
             dom::document().set_title(&lesson.0.title);
@@ -591,6 +608,8 @@ impl LessonPage {
             progress: Rc::clone(&site.progress),
             summarise: playground::Playground::preloaded().map(|parts| parts.summarise),
             find_question: playground::Playground::preloaded().map(|parts| parts.find_question),
+            enter_scene: self.story.map(|parts| parts.enter_scene),
+            recorded_ahead: self.story.map(|parts| parts.recorded_ahead),
         }
     }
 

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
 
+use faultline_lesson::goals::Goal;
 use faultline_lesson::{Course, Lesson};
 use faultline_page::LessonState;
 use faultline_page::state::Placement;
@@ -16,10 +17,10 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::tools;
+use super::{story, tools};
 use crate::app::el::el;
 use crate::app::{dom, prose};
-use crate::content::fetch;
+use crate::content::{LoadFailed, fetch};
 
 /// A printable document.
 #[derive(Clone, Copy)]
@@ -39,7 +40,10 @@ impl Paper {
         match self {
             Self::Worksheet => on_ready.emit(Some(pages(worksheet(state)))),
             Self::Key => {
-                let lesson = state.shared_lesson();
+                let lesson = match story::parts() {
+                    Some(parts) => Rc::new((parts.with_sentences)(state.lesson())),
+                    None => state.shared_lesson(),
+                };
                 let has_goals = !state.content().goal_ids().is_empty();
                 let key = async move { (tools::load().await.ok()?.key)(lesson, has_goals).await };
                 spawn_local(async move { on_ready.emit(key.await) });
@@ -68,6 +72,9 @@ pub fn listen(state: Rc<RefCell<LessonState>>) -> EventListener {
 }
 
 fn worksheet(state: &LessonState) -> String {
+    if let Some(parts) = story::parts() {
+        return (parts.worksheet)(state);
+    }
     let lesson = state.lesson();
     let opening = opening(lesson, state.session());
     let session = opening.as_ref().unwrap_or(state.session());
@@ -94,12 +101,26 @@ pub fn key(lesson: Rc<Lesson>, has_goals: bool) -> Key {
     Box::pin(async move {
         let mut goals = Vec::new();
         if has_goals {
-            goals = fetch(&format!("{}.goals.bin", lesson.slug)).await.ok()?;
+            goals = goals_with_worded_solutions(&lesson.slug).await.ok()?;
         }
         Some(pages(
             handout::key(&lesson, &goals) + &handout::closing_questions(&lesson.questions, true),
         ))
     })
+}
+
+async fn goals_with_worded_solutions(slug: &str) -> Result<Vec<Goal>, LoadFailed> {
+    let mut goals: Vec<Goal> = fetch(&format!("{slug}.goals.bin")).await?;
+    // A site that withholds the solutions has no such file.
+    if goals.iter().any(|goal| !goal.solution.is_empty()) {
+        let solutions: Vec<(String, Vec<String>)> = fetch(&format!("{slug}.solutions.bin")).await?;
+        for (id, words) in solutions {
+            if let Some(goal) = goals.iter_mut().find(|goal| goal.id == id) {
+                goal.solution = words;
+            }
+        }
+    }
+    Ok(goals)
 }
 
 fn pages(html: String) -> Html {

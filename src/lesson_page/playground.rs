@@ -10,6 +10,7 @@ use faultline_page::intent::Intent;
 use faultline_run::{Recorded, RecordingRequest};
 use faultline_session::Session;
 use faultline_session::sharing::Address;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -20,6 +21,7 @@ use crate::app::el::{El, el};
 use crate::app::part::Lazy;
 use crate::content::{LoadFailed, systems};
 use crate::lazy::lazy;
+use crate::workspace::code::errand::Errands;
 use crate::workspace::intent::Workspace;
 use crate::workspace::marks::editor;
 
@@ -48,7 +50,9 @@ lazy! { playground:
             questions: question_list,
             summarise,
             find_question,
-            record_earlier_run: super::earlier_run::record,
+            record_earlier_run: |request, on_done| {
+                spawn_local(async move { on_done.emit(Errands::default().record(request).await) });
+            },
             set_typed: StepControl::set,
             mark_editor: editor::content,
         })

@@ -25,7 +25,9 @@ impl PageView<'_> {
             Preface::Mismatch(text) => el("p").class("feedback muted").id("elsewhere").text(text),
             Preface::GradedTest(feedback) => test_feedback(feedback),
         });
-        let say = el("p").class("say").id("say").set_some("lang", self.lang());
+        let result = self.state.scene_report();
+        let id = if result.is_some() { "own-words" } else { "say" };
+        let say = el("p").class("say").id(id).set_some("lang", self.lang());
         let say = match &narration.text {
             Text::Step(step) => say.child(prose::sentence(step)),
             Text::Question(question) => say.child(prose::inlines(question)),
@@ -43,6 +45,7 @@ impl PageView<'_> {
             None => el("div")
                 .class("told")
                 .child(say)
+                .child_some(result.map(|report| self.finding(&report)))
                 .child_some(self.slider_reset())
                 .child_some(narration.offers_why.then(|| self.why(step)))
                 .child_some(summary),

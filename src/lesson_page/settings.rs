@@ -3,12 +3,16 @@
 mod actions;
 mod row;
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use faultline_page::intent::Intent;
 use faultline_page::settings::{
     Group, Key, Setting, Settings, failed_commands, later_commands, sized_servers,
 };
 use faultline_run::Panes;
 use faultline_session::Session;
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::control::{select, typed};
@@ -29,6 +33,7 @@ pub fn content(props: &PanelProps) -> Html {
             fault={props.fault.clone()}
             notice={props.notice.clone()}
             revisable={props.revisable}
+            shows_more={Rc::clone(&props.shows_more_settings)}
             questions={props.questions.clone()}
             is_lesson={props.is_lesson}
         />
@@ -42,6 +47,7 @@ struct Props {
     fault: Option<(&'static str, AttrValue)>,
     notice: Option<AttrValue>,
     revisable: Option<(Key, Panes)>,
+    shows_more: Rc<Cell<bool>>,
     questions: Html,
     is_lesson: bool,
 }
@@ -95,8 +101,17 @@ fn SettingsTab(props: &Props) -> Html {
         .id("settings-notice")
         .set("role", "status")
         .text(props.notice.clone().unwrap_or_default());
+    let shows_more = Rc::clone(&props.shows_more);
     let more = el("details")
         .id("more-settings")
+        .flag("open", shows_more.get())
+        .on_toggle(Callback::from(move |event: Event| {
+            shows_more.set(
+                event
+                    .target_unchecked_into::<Element>()
+                    .has_attribute("open"),
+            );
+        }))
         .child(el("summary").text("More settings"))
         .child(el("div").children(settings.more.iter().map(row)))
         .child(seed(workspace));

@@ -84,6 +84,9 @@ pub(super) fn send_cue(window: &Window, state: &LessonState, chart: &StagedChart
     if state.shows_sweep() {
         cue.stage = Some(chart.html());
     }
+    if let Some(story) = super::story::parts() {
+        (story.complete_cue)(state, &mut cue);
+    }
     send(window, &cue);
 }
 

@@ -10,11 +10,16 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::view_switch;
+use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::workspace::canvas::picture_size;
 use crate::workspace::intent::Workspace;
 use crate::workspace::stage::{PaneText, StageWatch, canvases};
 use crate::workspace::watch::{ScreenWatch, SizeWatch};
+
+/// The width in pixels that both pictures need on a projector. One of 1280×720 has it beside the
+/// settings.
+const SHRUNK_MIN_WIDTH: i32 = 860;
 
 /// The stage's elements, and the observers of their size, visibility and input.
 #[derive(Default)]
@@ -129,6 +134,18 @@ impl Stages {
             } else {
                 has_room_for_both(size)
             }
+        })
+    }
+
+    /// Whether it is a presenter's playground on which both would fit in a laptop's type.
+    /// `static/room/panels.css` makes the type smaller.
+    pub fn can_shrink(&self) -> bool {
+        // Use the window's height. The stage's depends on the answer, because a third button can
+        // make the heading wrap.
+        self.container.cast::<Element>().is_some_and(|container| {
+            container.matches(".room.playground *") == Ok(true)
+                && container.client_width() >= SHRUNK_MIN_WIDTH
+                && dom::matches("(min-height: 560px)")
         })
     }
 }

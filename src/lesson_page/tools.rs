@@ -1,5 +1,6 @@
 //! Code that a lesson does not need at first. It loads when the first panel is opened.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use faultline_lesson::Lesson;
@@ -53,6 +54,8 @@ pub struct PanelProps {
     pub notice: Option<AttrValue>,
     /// The setting whose last change can be revised to apply only from the cursor onwards.
     pub revisable: Option<(Key, Panes)>,
+    /// Whether the reader has unfolded *More settings*.
+    pub shows_more_settings: Rc<Cell<bool>>,
     /// The playground's questions.
     pub questions: Html,
     /// Whether the run belongs to a step, and may hold the events of later ones.
@@ -159,6 +162,8 @@ pub struct CodeTools {
     pub code: fn(code::Props) -> Html,
     /// Records a run that has a program.
     pub record: fn(&Workspace, Rc<CodeState>),
+    /// Starts to load the engine.
+    pub prepare: fn(),
     /// Runs the editor's text.
     pub run: fn(&CodeState),
     /// Renders the status of a protocol's stage while it waits.
@@ -176,6 +181,7 @@ lazy! { code_tools:
         Ok(&CodeTools {
             code: code::content,
             record: code::record,
+            prepare: code::prepare,
             run: CodeState::run,
             debug: CodeState::debug,
             case: code::case_note,
@@ -228,6 +234,12 @@ fn modal(props: &ModalProps) -> Html {
             state: props.state.clone(),
             handover: Rc::clone(&props.site.handover),
         }),
+        Modal::Story => {
+            let state = props.state.clone();
+            crate::editor::add_to_story(Callback::from(move |()| {
+                state.read(LessonState::capture)?.step
+            }))
+        }
         Modal::Backup => progress_dialog::content(&props.site, false),
         Modal::Help => text::help(),
         // These dialogs load and render separately.

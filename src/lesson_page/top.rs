@@ -68,6 +68,9 @@ impl PageView<'_> {
                 self.article_link()
                     .map(|link| link.class("plain").id("article").text("Article")),
             )
+            .child_some(
+                (!content.is_story()).then(|| self.story_button("add-to-story", "plain wide-only")),
+            )
             .child(press("compare", "Compare", Press::Compare))
             .child(press("share-run", "Share", Press::Share))
             .child(self.more())
@@ -107,17 +110,16 @@ impl PageView<'_> {
         self.state.content().copy().map(link)
     }
 
-    fn editor_link(&self) -> El {
+    fn editor_link(&self) -> Option<El> {
         let content = self.state.content();
         let text = if content.is_story() {
             "Edit this story"
-        } else if content.is_playground() {
-            "Create a story"
         } else {
             "Edit a copy"
         };
         let address = crate::editor::address_for(self.state);
-        el("a").id("edit-copy").set("href", address).text(text)
+        let link = el("a").id("edit-copy").set("href", address).text(text);
+        (!content.is_playground()).then_some(link)
     }
 
     /// The link from a lesson to the playground of its system.
@@ -162,7 +164,9 @@ impl PageView<'_> {
             item("present", "Presenter mode (F)", Press::Present),
             item("speaker", "Speaker view", Press::Speaker),
             item("open-room", "Live room", Press::LiveRoom),
-            self.editor_link(),
+            self.story_button("more-story", ""),
+        ];
+        let paper = [
             print("print", "Print a worksheet", Paper::Worksheet),
             print("print-key", "Print the answer key", Paper::Key),
         ];
@@ -177,7 +181,10 @@ impl PageView<'_> {
                         .chain(playground)
                         .chain(course),
                 ),
-                menu::group("Teaching", teaching),
+                menu::group(
+                    "Teaching",
+                    teaching.into_iter().chain(self.editor_link()).chain(paper),
+                ),
                 self.browser_group(),
             ],
         )

@@ -26,7 +26,7 @@ impl PageView<'_> {
             (Shown::Result, "Results"),
             (Shown::Both, "Both"),
         ];
-        let views = views.into_iter().take(2 + usize::from(stage.has_room()));
+        let views = views.into_iter().take(2 + usize::from(stage.offers_both()));
         let views = views.map(|(view, text)| {
             let id = format!("show-{}", name(view));
             button(id, text.to_owned(), ViewChoice::Show(view), view == shown)

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use faultline_page::share::image::Subject;
 use faultline_page::{LessonState, clock};
+use faultline_saved_work::edits::StoryName;
 use faultline_session::exports::{Export, ExportError, Format, millis};
 use faultline_session::sharing::Address;
 use faultline_session::{Session, names};
@@ -379,29 +380,43 @@ impl Component for Share {
             .text("Fingerprint ")
             .child(fingerprint)
             .text(": identical wherever this version of Faultline replays the run.");
-        let link = match address(false) {
-            Ok(address) => self.link(ctx, address),
-            Err(why) => vec![
-                el("p").class("fault").set("role", "alert").text(why),
-                el("p").text("You can still save it as a run file below."),
-            ],
-        };
-        let frame = address(true).ok().map(|address| self.frame(ctx, &address));
+        // Only this browser can open the address of such a story.
+        let story = Address::lesson(&lesson.0.slug).telling(Some(&lesson.0));
+        let is_too_long = matches!(StoryName::in_address(&story), Some(StoryName::Saved(_)));
+        let link =
+            match address(false) {
+                _ if is_too_long => vec![el("p").class("fault").id("too-long").text(
+                    "This story is too long for a link. Open the editor to download its file.",
+                )],
+                Ok(address) => self.link(ctx, address),
+                Err(why) => vec![
+                    el("p").class("fault").set("role", "alert").text(why),
+                    el("p").text("You can still save it as a run file below."),
+                ],
+            };
+        let frame = address(true).ok().filter(|_| !is_too_long);
+        let frame = frame.map(|address| self.frame(ctx, &address));
+        // The run behind a story's hash step or blank step is only a placeholder.
+        let scene = lesson.0.scene(player.read(Session::step_index));
+        let has_run = scene.is_none_or(|scene| scene.cover.is_none());
         el("div")
             .class("share")
             .children(link)
-            .child(foot)
-            .child(editor_buttons(ctx.props()))
+            .child_some(has_run.then_some(foot))
+            .child_some(editor_buttons(ctx.props()))
             .child_some(frame)
-            .child(self.files(ctx))
+            .child_some(has_run.then(|| self.files(ctx)))
             .child(self.opener(ctx))
             .into()
     }
 }
 
-/// The buttons that open the lesson editor from this run.
-fn editor_buttons(props: &Props) -> El {
+/// The buttons that open the lesson editor from this run. A playground has *Add to a story* instead.
+fn editor_buttons(props: &Props) -> Option<El> {
     let lesson = &props.lesson;
+    if !lesson.is_in_course() && lesson.0.story.is_none() {
+        return None;
+    }
     let (title, description) = if lesson.is_in_course() && lesson.0.story.is_none() {
         (
             "Make it your own",
@@ -410,7 +425,7 @@ fn editor_buttons(props: &Props) -> El {
     } else {
         (
             "Your own story",
-            "A story is your own guided tour of a run, with a step for each moment that you add.",
+            "A story is your own guided tour, with a step for each moment that you add.",
         )
     };
     let state = props.state.clone();
@@ -428,10 +443,11 @@ fn editor_buttons(props: &Props) -> El {
             .on_click(add_moment),
         button_of("btn", "Open the editor").on_click(edit),
     ];
-    part(title, "own-steps-title")
+    let section = part(title, "own-steps-title")
         .id("own-steps")
         .child(el("p").class("muted").text(description))
-        .child(el("p").class("row").children(buttons))
+        .child(el("p").class("row").children(buttons));
+    Some(section)
 }
 
 impl Share {

@@ -3,6 +3,7 @@
 import { connectChart } from "./chart.js";
 import { Figure } from "./figure.js";
 import { Goal } from "./goal.js";
+import { markSolved } from "./solved.js";
 
 /** A figure plays by itself once so much of it is on the screen, or it fills so much of that. */
 const IN_VIEW = 0.7;
@@ -12,6 +13,7 @@ const figures = new Map(
   [...document.querySelectorAll("figure[data-run]")].map((element, index) => [element, new Figure(element, lesson, index)]),
 );
 document.querySelectorAll("figure.chart").forEach(connectChart);
+markSolved(lesson);
 for (const box of document.querySelectorAll(":is(.task, .challenge):has([data-frame])")) new Goal(box);
 
 const watcher = new IntersectionObserver(

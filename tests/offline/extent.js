@@ -121,6 +121,22 @@ test("a page of a newer version is shown, but not kept in this one's copy", asyn
   assert.deepEqual(placesIn(caches, "old"), []);
 });
 
+test("a story is kept with every system that it has loaded, and with the engine for its protocol", async () => {
+  const loaded = ["bully.bin", "course/stories.bin", "course/swim.protocol.bin", "course/talk.story.bin", "raft.bin", "story/style.css"];
+  const later = ["code/engine_bg.wasm", "code/worker.js", "code_tools.bin", "hosted.bin", "lesson_copy.bin"];
+  const files = course(OLD);
+  for (const place of [...loaded, ...later]) files[`${OLD}/${place}`] = place;
+  files[`${OLD}/course/titles.json`] = JSON.stringify({ ...TITLES, swim: ["", ["hosted", "code_tools"], "swim"] });
+  files[`${OLD}/parts.json`] = JSON.stringify({ ...PARTS, hosted: ["hosted"], lesson_copy: ["lesson_copy"] });
+  let isOnline = true;
+  const first = worker("old", files, {}, () => assert.ok(isOnline));
+  await first.install();
+  await first.tell({ opened: [address("./#/story?story=course.talk"), ...loaded.map((place) => address(`${OLD}/${place}`))] });
+  isOnline = false;
+  assert.equal(await first.request("./"), files["./"]);
+  for (const place of [...loaded, ...later]) assert.equal(await first.request(`${OLD}/${place}`), place);
+});
+
 test("a feature is kept with the files that it loads later", async () => {
   const later = ["history/worker.js", "hash_quality.bin"];
   const files = course(OLD);

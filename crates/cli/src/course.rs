@@ -13,7 +13,7 @@ use faultline_lesson::parser::{Diagnostic, Files};
 use faultline_lesson::suite::Suite;
 use faultline_lesson::{Course, Lesson};
 use faultline_run::{Run, RunError};
-use faultline_saved_work::edits::Edits;
+use faultline_saved_work::edits::{Edits, StoryName};
 use faultline_session::playground;
 use faultline_session::sharing::Address;
 use faultline_systems::{SystemInfo, find, protocol};
@@ -170,7 +170,14 @@ impl LessonsFolder {
             Address::Lesson { slug, .. } => slug,
             _ => given,
         };
-        if let Some(edits) = Edits::in_address(&address).map_err(Failure::refused)? {
+        let mut stories = sources.stories(course).into_iter();
+        let published = StoryName::in_address(&address)
+            .and_then(|given| stories.find(|(name, _)| given == StoryName::Published(name)));
+        let linked = match published {
+            Some((_, edits)) => Some(edits),
+            None => Edits::in_address(&address).map_err(Failure::refused)?,
+        };
+        if let Some(edits) = linked {
             let lesson = self.with_linked_edits(&edits, compiled.unedited(), &sources)?;
             return Ok(SingleLesson {
                 course: Course::of(lesson),
@@ -209,6 +216,13 @@ impl LessonsFolder {
         unedited: &Course,
         sources: &Selection,
     ) -> Result<Lesson, Failure> {
+        if edits.has_scenes() {
+            let story = sources.story(unedited, edits).annotated_lesson();
+            return Ok(Lesson {
+                story: Some(edits.to_link().unwrap_or_default()),
+                ..story
+            });
+        }
         let mut lesson = match (&edits.story, unedited.lesson(&edits.lesson)) {
             (Some(story), None) => {
                 let system = self.system(&story.system)?;

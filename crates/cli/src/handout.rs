@@ -4,6 +4,7 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use faultline_compiler::solution_in_words;
+use faultline_experiments::story_paper;
 use faultline_experiments::sweeps::Curves;
 use faultline_lesson::Lesson;
 use faultline_session::exports::html;
@@ -14,7 +15,7 @@ use crate::course::{LessonsFolder, SingleLesson};
 use crate::execute::execute;
 use crate::failure::Failure;
 use crate::lint::Engine;
-use crate::program;
+use crate::{program, story};
 
 /// The stylesheet that the page uses for printed handouts.
 pub const CSS: &str = include_str!("../../../static/page/handout.css");
@@ -60,12 +61,22 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     } = args.lessons.single_lesson(&args.lesson)?;
     let lesson = &course.lessons[0];
     let mut goals = lesson.goals.to_vec();
-    for goal in &mut goals {
-        goal.solution = solution_in_words(goal);
+    for goal in goals.iter_mut().filter(|_| args.key) {
+        // A solution that cannot be played stays as its author wrote it.
+        if let Ok(words) = solution_in_words(&course, goal, Some(&Engine)) {
+            goal.solution = words;
+        }
     }
     let ids = &lesson.goal_ids;
+    let results = story::results(lesson)?;
     let mut body = if args.key {
-        handout::key(lesson, &goals)
+        handout::key(&story_paper::with_sentences(lesson, &results), &goals)
+    } else if let Some(story) = linked_edits.as_ref().filter(|edits| edits.has_scenes()) {
+        let link = story
+            .to_address()
+            .ok()
+            .map(|address| address.on(&args.site));
+        story_paper::worksheet(lesson, &results, link.as_deref())
     } else {
         let session = execute(&course, lesson.opening.clone(), program::UNNAMED)?;
         let published = sources.edits_of(lesson);

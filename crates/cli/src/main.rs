@@ -34,6 +34,7 @@ mod seeds;
 mod serve;
 mod site;
 mod source;
+mod story;
 mod storyboard;
 mod sweep;
 mod test;

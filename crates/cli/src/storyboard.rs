@@ -3,14 +3,18 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_compiler::{offered_slider, sentences_at_stops, solution_in_words};
+use faultline_compiler::{offered_slider, play_solution, sentences_at_stops};
+use faultline_experiments::story_paper::PrintedStep;
 use faultline_lesson::goals::Goal;
 use faultline_lesson::parser::Files;
-use faultline_lesson::{Course, Step};
+use faultline_lesson::slider::Slider;
+use faultline_lesson::{Course, Lesson, Step};
+use faultline_run::Run;
 use faultline_session::Session;
 use faultline_session::attempts::Headless;
 use faultline_session::exports::html;
 use faultline_session::reader::handout::closing_questions;
+use faultline_sim::Time;
 use faultline_view::display::Size;
 use faultline_view::svg::escaped;
 
@@ -18,7 +22,7 @@ use crate::course::{LessonsFolder, SingleLesson};
 use crate::execute::{advance_to_cursor, execute};
 use crate::failure::Failure;
 use crate::lint::Engine;
-use crate::{handout, program};
+use crate::{handout, program, story};
 
 /// Write a lesson as one HTML page for review, with the stage and narration of every step.
 #[derive(clap::Args)]
@@ -53,13 +57,36 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let SingleLesson {
         course, sources, ..
     } = args.lessons.single_lesson(&args.lesson)?;
-    if args.sliders {
-        return print_sliders(&course, sources.files(), out);
-    }
     let lesson = &course.lessons[0];
+    let has_scenes = lesson.scene(0).is_some();
+    if args.sliders {
+        if has_scenes {
+            print_scenes_sliders(lesson, out)?;
+        } else {
+            print_sliders(&course, sources.files(), out)?;
+        }
+        return Ok(ExitCode::SUCCESS);
+    }
     let size = Size::new(args.width.into(), args.height.into());
     let mut body = format!("<h1>{}</h1>\n", escaped(&lesson.title));
-    let mut session = execute(&course, lesson.opening.clone(), program::UNNAMED)?;
+    body += &if has_scenes {
+        scenes_html(lesson, size)?
+    } else {
+        steps_html(&course, size)?
+    };
+    for challenge in lesson.goals.iter().filter(|goal| goal.is_challenge()) {
+        body += &solved_goal_html(&course, challenge, size)?;
+    }
+    body += &closing_questions(&lesson.questions, true);
+    let css = format!("{}{CSS}body{{max-width:{}px}}", handout::CSS, args.width);
+    out.write_all(html::document(&lesson.title, &css, &body).as_bytes())?;
+    Ok(ExitCode::SUCCESS)
+}
+
+fn steps_html(course: &Course, size: Size) -> Result<String, Failure> {
+    let lesson = &course.lessons[0];
+    let mut body = String::new();
+    let mut session = execute(course, lesson.opening.clone(), program::UNNAMED)?;
     let charts = handout::charts(lesson, size)?;
     for (index, step) in lesson.steps.iter().enumerate() {
         let stage = match charts.iter().find(|(step, _)| *step == index) {
@@ -71,17 +98,24 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         };
         body += &step_html(step, &stage);
         if let Some(goal) = lesson.goal(&step.id) {
-            body += &solved_goal_html(&course, goal, size)?;
+            body += &solved_goal_html(course, goal, size)?;
         }
         play_step(&mut session, step, lesson.solution(Some(step)))?;
     }
-    for challenge in lesson.goals.iter().filter(|goal| goal.is_challenge()) {
-        body += &solved_goal_html(&course, challenge, size)?;
-    }
-    body += &closing_questions(&lesson.questions, true);
-    let css = format!("{}{CSS}body{{max-width:{}px}}", handout::CSS, args.width);
-    out.write_all(html::document(&lesson.title, &css, &body).as_bytes())?;
-    Ok(ExitCode::SUCCESS)
+    Ok(body)
+}
+
+fn scenes_html(story: &Lesson, size: Size) -> Result<String, Failure> {
+    let results = story::results(story)?;
+    let scene_html = |(index, step): (usize, &Step)| {
+        let printed = PrintedStep::in_full(story, index, &results, size);
+        let step = Step {
+            say: printed.narration,
+            ..step.clone()
+        };
+        step_html(&step, &printed.picture)
+    };
+    Ok(story.steps.iter().enumerate().map(scene_html).collect())
 }
 
 /// Goes on to the next step, with the solution if this one is an exercise.
@@ -97,28 +131,55 @@ fn play_step(session: &mut Session, step: &Step, solution: &str) -> Result<(), F
     Ok(())
 }
 
-fn print_sliders(course: &Course, files: &Files, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+fn print_sliders(course: &Course, files: &Files, out: &mut dyn Write) -> Result<(), Failure> {
     let lesson = &course.lessons[0];
     let mut session = execute(course, lesson.opening.clone(), program::UNNAMED)?;
     for (index, step) in lesson.steps.iter().enumerate() {
         if let Some(slider) = &offered_slider(files, lesson, index) {
-            writeln!(out, "{}, at {}: {}", step.id, session.now(), step.event)?;
-            let sentences = sentences_at_stops(course, &session.run(), slider, Some(&Engine));
-            for (stop, sentence) in slider.stops.iter().zip(sentences) {
-                let words = sentence.map_or_else(|why| format!("({why})"), |it| it.to_string());
-                writeln!(out, "  {} = {stop}: {words}", slider.param)?;
-            }
+            print_slider(course, &session.run(), step, slider, out)?;
         }
         play_step(&mut session, step, lesson.solution(Some(step)))?;
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(())
+}
+
+fn print_scenes_sliders(story: &Lesson, out: &mut dyn Write) -> Result<(), Failure> {
+    for (index, step) in story.steps.iter().enumerate() {
+        let (Some(slider), Some(scene)) = (&step.slider, &step.scene) else {
+            continue;
+        };
+        let mut run = story.moment(index);
+        // The slider of a comparison keeps that comparison's period.
+        if let Some(result) = &scene.result {
+            run.at = result.end.as_nanos();
+        }
+        print_slider(&Course::of(story.at_scene(index)), &run, step, slider, out)?;
+    }
+    Ok(())
+}
+
+fn print_slider(
+    course: &Course,
+    run: &Run,
+    step: &Step,
+    slider: &Slider,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
+    let moment = Time::from_nanos(run.at);
+    writeln!(out, "{}, at {moment}: {}", step.id, step.event)?;
+    let sentences = sentences_at_stops(course, run, slider, Some(&Engine));
+    for (stop, sentence) in slider.stops.iter().zip(sentences) {
+        let words = sentence.map_or_else(|why| format!("({why})"), |it| it.to_string());
+        writeln!(out, "  {} = {stop}: {words}", slider.param)?;
+    }
+    Ok(())
 }
 
 /// A goal's texts, and the stage once its solution has been played.
 fn solved_goal_html(course: &Course, goal: &Goal, size: Size) -> Result<String, Failure> {
     let failed = |why| Failure::Failed(format!("goal {}: {why} (see faultline lint)", goal.id));
     let mut attempt = Headless::open(course, goal, &goal.start, Some(&Engine)).map_err(failed)?;
-    let played = attempt.finish(&goal.solution, &mut |_| {});
+    let played = play_solution(&mut attempt);
     let board = attempt.board();
     let mut lines: Vec<_> = goal.task.iter().chain(&goal.rules).cloned().collect();
     for item in &board.checklist {
@@ -130,10 +191,8 @@ fn solved_goal_html(course: &Course, goal: &Goal, size: Size) -> Result<String, 
         ));
     }
     lines.extend(goal.hints.iter().map(|hint| format!("Hint: {hint}")));
-    lines.push(format!(
-        "A solution: {}",
-        solution_in_words(goal).join("; ")
-    ));
+    let solution = played.as_ref().map_or(&goal.solution, |(_, words)| words);
+    lines.push(format!("A solution: {}", solution.join("; ")));
     lines.extend(match board.verdict {
         Some(verdict) => Some(format!("{} {}", verdict.heading, verdict.reason)),
         None => played

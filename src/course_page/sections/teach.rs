@@ -1,18 +1,20 @@
-//! The page for instructors: presenting, rooms, editing, teaching plans and publishing.
+//! The page for instructors: presenting, rooms, editing, stories, teaching plans and publishing.
 
 use std::rc::Rc;
 
 use faultline_lesson::path::Path;
 use faultline_lesson::{Lesson, Track};
+use faultline_saved_work::edits::{STORY, StoryName};
 use faultline_session::sharing::Address;
 use faultline_systems::text::pluralise;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::card::{card, drawing, page, shelf};
 use crate::app::el::{El, el};
 use crate::app::{Site, dom};
-use crate::content::course;
+use crate::content::{course, fetch};
 use crate::editor;
 
 #[derive(PartialEq, Properties)]
@@ -24,6 +26,12 @@ pub struct Props {
 pub fn Teach(props: &Props) -> Html {
     let site = &props.site;
     let chosen = use_state(|| course().syllabus().next());
+    let published = use_state(Vec::new);
+    let on_loaded = published.setter();
+    use_effect_with((), move |()| {
+        // Without the list, the page still leads to the reader's own stories.
+        spawn_local(async move { on_loaded.set(fetch("stories.bin").await.unwrap_or_default()) });
+    });
     let choose = chosen.setter();
     let on_choose = Callback::from(move |event: Event| {
         let slug = event.target_unchecked_into::<HtmlSelectElement>().value();
@@ -39,6 +47,7 @@ pub fn Teach(props: &Props) -> Html {
         "Any lesson can be your lecture. Students need only a browser, and nobody needs an account.",
     )
     .child_some(in_class)
+    .child(stories(site, &published))
     .child_some(saved_copies())
     .child_some(plans())
     .child(publishing(*chosen))
@@ -72,11 +81,7 @@ fn lesson_list(chosen: &Lesson, on_choose: Callback<Event>) -> El {
 /// links open `lesson`.
 fn actions(site: &Site, lesson: &Lesson) -> El {
     let address = Address::lesson(&lesson.slug).to_string();
-    let on_present = site.on_present.clone();
-    let present = button("present-lesson", &address, "Present").on_click(in_this_tab(move || {
-        dom::enter_full_screen();
-        on_present.emit(true);
-    }));
+    let present = present_button(site, &address).id("present-lesson");
     let handover = Rc::clone(&site.handover);
     let host = button("host-room", &address, "Open a room")
         .on_click(in_this_tab(move || handover.opens_room.set(true)));
@@ -125,11 +130,47 @@ fn action<const N: usize>(
 }
 
 fn button(id: &'static str, address: &str, label: &'static str) -> El {
+    link_button(address, label).id(id)
+}
+
+fn link_button(address: &str, label: &'static str) -> El {
     el("a")
         .class("btn")
-        .id(id)
         .set("href", address.to_owned())
         .text(label)
+}
+
+fn present_button(site: &Site, address: &str) -> El {
+    let on_present = site.on_present.clone();
+    link_button(address, "Present").on_click(in_this_tab(move || {
+        dom::enter_full_screen();
+        on_present.emit(true);
+    }))
+}
+
+/// The site's stories, given the name, title and first paragraph of each, and the way to one's own.
+fn stories(site: &Site, published: &[(String, String, String)]) -> El {
+    let story = |(name, title, about): &(String, String, String)| {
+        let address = StoryName::Published(name).to_address().to_string();
+        let buttons = [
+            present_button(site, &address).id(format!("present-story-{name}")),
+            link_button(&address, "Read"),
+            link_button(&format!("{address}&edit"), "Make a copy").id(format!("copy-story-{name}")),
+        ];
+        el("div")
+            .class("story-card")
+            .child(el("h3").text(title.clone()))
+            .child(el("p").text(about.clone()))
+            .child(el("div").class("row").children(buttons))
+    };
+    let about = "A story is your own talk, made of runs of any systems, in one link. To begin one, \
+                 press Add to a story in a playground, a lesson or the studio.";
+    let own = button("own-stories", &editor::address_of(STORY), "Your stories");
+    let content = el("div")
+        .child(el("p").text(about))
+        .children(published.iter().map(story))
+        .child(el("div").class("row").child(own));
+    shelf("Stories", content).id("stories")
 }
 
 /// A click handler that calls `prepare` unless a modifier key is held. Such a click opens the link
@@ -142,9 +183,10 @@ fn in_this_tab(prepare: impl Fn() + 'static) -> Callback<MouseEvent> {
     })
 }
 
-/// Links to an instructor's copies and stories, if this browser has any.
+/// Links to an instructor's copies, if this browser has any.
 fn saved_copies() -> Option<El> {
-    let slugs = editor::edited_lessons();
+    let mut slugs = editor::edited_lessons();
+    slugs.retain(|slug| slug != STORY);
     let link = |slug: &String| {
         let lesson = course().lesson(slug);
         el("a")

@@ -52,6 +52,7 @@ impl StudioView<'_> {
                     .class("plain wide-only")
                     .set("title", "Compare this design with a copy"),
             )
+            .child(self.page.story_button("add-to-story", "plain wide-only"))
             .child(
                 self.press("share-run", "Share", Press::Share)
                     .class("plain wide-only"),
@@ -80,6 +81,7 @@ impl StudioView<'_> {
             self.press("more-redo", "Redo", Press::Redo),
             self.press("more-compare", "Compare with a copy", Press::Compare),
             self.press("share", "Share", Press::Share),
+            self.page.story_button("more-story", ""),
             button_of("", "Plot a sweep").id("narrow-what-if").on_click(
                 self.sender
                     .with(|_| Message::ShowModal(Some(Modal::WhatIf))),

@@ -60,6 +60,7 @@ mod browser {
     mod stage;
     mod start;
     mod stored;
+    mod story;
     mod studio;
     mod suites;
     mod support;

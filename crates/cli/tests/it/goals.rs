@@ -349,13 +349,18 @@ fn a_worksheet_sets_a_goal_and_the_key_and_the_storyboard_solve_it() {
     let scratch = course("goals-paper");
     let sheet = scratch.call("handout 01-leader").out;
     assert!(sheet.contains("Click a node.") && sheet.contains("why did it work?"));
-    for secret in ["gives the answer away", "partition 3", "Go on"] {
+    for secret in [
+        "gives the answer away",
+        "partition 3",
+        "Node 3: Cut off",
+        "Go on",
+    ] {
         assert!(!sheet.contains(secret), "{secret}");
     }
     for command in ["handout 01-leader --key", "storyboard 01-leader"] {
         let page = scratch.call(command).out;
         for text in [
-            "A solution: partition 3",
+            "A solution: Node 3: Cut off from the others (at ",
             "Cut &lt;one&gt; off.",
             "Challenge: order.",
         ] {

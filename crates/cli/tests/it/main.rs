@@ -62,6 +62,7 @@ mod scratch;
 mod session_guarantees;
 mod shuffle_sharding;
 mod site;
+mod story;
 mod sweep;
 mod swim;
 mod time_protocols;

@@ -1,4 +1,4 @@
-//! The folder `edits`: an instructor's changes to the course's lessons.
+//! The folder `edits`: an instructor's changes to the course's lessons, and their stories.
 //!
 //! Lint plays the lessons as they were written, and the edits are applied afterwards.
 
@@ -6,17 +6,19 @@ use faultline_input::nearest::did_you_mean;
 use faultline_lesson::parser::folder::EDITS_FOLDER;
 use faultline_lesson::parser::{Diagnostic, Files};
 use faultline_lesson::{Course, Lesson};
-use faultline_saved_work::edits::{Edited, Edits, FileError, Original, Severity};
+use faultline_saved_work::edits::{
+    Edited, Edits, FileError, Original, Place, Severity, refused_scene,
+};
 use faultline_session::Session;
 use faultline_systems::text::shortened;
 
-use crate::Selection;
+use crate::{Selection, stories};
 
 /// A file of edits, parsed.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct EditsFile {
-    path: String,
-    edits: Result<Edits, FileError>,
+    pub path: String,
+    pub edits: Result<Edits, FileError>,
 }
 
 impl EditsFile {
@@ -89,6 +91,7 @@ impl Selection {
     pub(crate) fn apply_edits(&self, course: &Course) -> Applied {
         let mut applied = Applied::default();
         let mut files_by_lesson = Vec::<(&str, &str)>::new();
+        let mut story_names = Vec::new();
         for EditsFile { path, edits } in &self.edits {
             let file_diagnostic = |message: String| Diagnostic {
                 file: path.clone(),
@@ -103,11 +106,21 @@ impl Selection {
                     continue;
                 }
             };
+            if edits.has_scenes() {
+                match stories::name_of(path) {
+                    Some(name) if !story_names.contains(&name) => story_names.push(name),
+                    _ => applied.errors.push(file_diagnostic(
+                        "a story's file needs a name of its own, made of a-z, 0-9, - and _"
+                            .to_owned(),
+                    )),
+                }
+                applied.check_story(path, &self.files[path], &self.story(course, edits));
+                continue;
+            }
             let slug = edits.lesson.as_str();
             let original = course.lesson(slug).and_then(|lesson| self.original(lesson));
             if edits.story.is_some() {
-                let message =
-                    "this is a story; to publish it, export it from the editor as a lesson folder";
+                let message = "this is a story from an earlier release; to publish it, convert it in the editor";
                 applied.errors.push(file_diagnostic(message.to_owned()));
             } else if let Some((_, other)) =
                 files_by_lesson.iter().find(|(other, _)| *other == slug)
@@ -153,7 +166,17 @@ impl Applied {
         course
     }
 
-    fn add(&mut self, path: &str, text: &str, edited: Edited) {
+    fn check_story(&mut self, path: &str, text: &str, story: &Edited) {
+        self.report(path, text, story);
+        if let Some((index, why)) = refused_scene(&story.lesson) {
+            let id = &story.lesson.steps[index].id;
+            let message = format!("step {id:?}: its run cannot be shown: {why}");
+            let error = Edits::locate(text, &Place::Step(id.clone()), None, &message);
+            self.errors.push(diagnostic(path, error));
+        }
+    }
+
+    fn report(&mut self, path: &str, text: &str, edited: &Edited) {
         for problem in &edited.problems {
             let place = &problem.place;
             let name = place.id().map_or_else(String::new, |id| format!(" {id:?}"));
@@ -167,6 +190,10 @@ impl Applied {
                 _ => self.warnings.push(found),
             }
         }
+    }
+
+    fn add(&mut self, path: &str, text: &str, edited: Edited) {
+        self.report(path, text, &edited);
         // Open each edited step's run in a session, which is the only way to check that its
         // commands are valid.
         let lesson = &edited.lesson;
@@ -178,7 +205,7 @@ impl Applied {
                 ..lesson.moment(index)
             };
             if is_edited && let Err(why) = Session::open(&course, run) {
-                let place = faultline_saved_work::edits::Place::Step(step.id.clone());
+                let place = Place::Step(step.id.clone());
                 let message = format!("step {:?}: its run cannot be shown: {why}", step.id);
                 self.errors.push(diagnostic(
                     path,

@@ -6,6 +6,7 @@ pub(crate) mod incident;
 pub(crate) mod links;
 mod proof;
 pub(crate) mod reader;
+pub(crate) mod solution;
 mod terms;
 
 pub(crate) use proof::prove;

@@ -43,6 +43,7 @@ mod sliders;
 mod step_picture;
 mod still;
 pub mod stops;
+mod stories;
 mod suites;
 mod sweeps;
 mod syllabus;
@@ -52,7 +53,8 @@ use faultline_lesson::parser::{Diagnostic, Files};
 use faultline_run::Engine;
 
 pub use course_file::{broker_of, title_problem, wants_no_solutions};
-pub use goals::brief::{AnswerKey, Trick, solution_in_words};
+pub use goals::brief::{AnswerKey, Trick};
+pub use goals::solution::{play_solution, solution_in_words, solutions_in_words};
 pub use parsed::{Compiled, Parsed};
 pub use selection::Selection;
 pub use sliders::{as_shown, offered_slider, sentences_at_stops};

@@ -4,15 +4,14 @@ use std::fmt;
 
 use faultline_input::nearest::did_you_mean;
 use faultline_lesson::Course;
+use faultline_lesson::slider::values_around;
 use faultline_lesson::suite::Scalar;
 use faultline_run::error::listed;
 use faultline_run::{Panes, Run, RunError};
 use faultline_session::{Session, fitted_to_cluster};
-use faultline_systems::{ParamKind, ParamSpec, SystemInfo, Value};
+use faultline_systems::{ParamSpec, SystemInfo, Value};
 
 const MAX_VALUES: usize = 30;
-/// Unless the author lists values, a number is offered at these multiples of the run's own.
-const FACTORS: [f64; 7] = [0.25, 0.5, 0.75, 1.0, 1.25, 1.5, 2.0];
 
 /// Values of one parameter, all of which a run accepts.
 pub struct Stops<'a> {
@@ -157,19 +156,6 @@ impl<'a> Stops<'a> {
 /// Places a run's commands without running it.
 fn open_at_start(run: Run) -> Result<Session, RunError> {
     Session::open(&Course::default(), Run { at: 0, ..run })
-}
-
-fn values_around(spec: &ParamSpec, own: Value) -> Vec<String> {
-    if let ParamKind::Choice { options, .. } = spec.kind {
-        return options.iter().map(|(name, _)| (*name).to_owned()).collect();
-    }
-    let scaled = |factor: f64| match own {
-        Value::Int(own) => Value::Int((own as f64 * factor).round() as i64),
-        Value::Float(own) => Value::Float(own * factor),
-        Value::Span(own) => Value::Span(own.scaled(factor)),
-        Value::Bool(_) | Value::Choice(_) => Value::Bool(factor > 1.0),
-    };
-    FACTORS.map(|factor| scaled(factor).to_string()).into()
 }
 
 /// A value as a number, with times in seconds. Choices are all equal, so that they keep their order.

@@ -8,7 +8,8 @@
 //! The topics are in `topics`, with their [questions](Question) and the tests of their first
 //! experiments. The home page's tour has a [`demo`] of each key topic.
 //!
-//! [`sweeps`] makes many runs at once, over seeds or a parameter.
+//! [`sweeps`] makes many runs at once, over seeds or a parameter, and [`story_paper`] prints a
+//! story with the result of each step, given the [`story_results`] of its programs.
 
 // This crate's tests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
@@ -22,6 +23,8 @@ mod outcome;
 mod question;
 mod sentence;
 mod step;
+pub mod story_paper;
+pub mod story_results;
 mod summary;
 pub mod sweeps;
 pub mod template;

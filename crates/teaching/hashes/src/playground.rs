@@ -1,5 +1,6 @@
 //! The playground's state, and the learner's changes to it.
 
+mod drawing;
 mod one_key;
 mod words;
 mod work;
@@ -44,10 +45,11 @@ pub enum Action {
 ///
 /// After each [action](Self::apply), the caller does the [work](Self::work) in small pieces, and
 /// takes [batches](Self::next_batch) to the Python engine one at a time.
+#[derive(Clone)]
 pub struct Playground {
     setup: Setup,
     inputs: Inputs,
-    probes: Probes,
+    probes: Rc<Probes>,
     /// The results of the learner's hash, the function it is compared with, and the benchmarks.
     rows: Vec<Results>,
     /// The programs that have hashed keys without an error, oldest first.
@@ -59,7 +61,7 @@ pub struct Playground {
 impl Playground {
     /// Opens the playground, with the programs of earlier visits, oldest first.
     pub fn new(setup: Setup, versions: Vec<Rc<str>>) -> Self {
-        let probes = Probes::like(&setup.keys.list());
+        let probes = Rc::new(Probes::like(&setup.keys.list()));
         let mut playground = Self {
             inputs: Input::ALL.map(|input| texts(&setup, &probes, input)),
             probes,
@@ -140,7 +142,7 @@ impl Playground {
                 self.setup.keys = keys;
                 self.is_stopped = false;
                 self.refresh(Input::Keys);
-                self.probes = Probes::like(self.keys());
+                self.probes = Rc::new(Probes::like(self.keys()));
                 self.refresh(Input::Probes);
                 self.apply(Action::LookUp(self.keys()[self.keys().len() - 1].clone()));
             }

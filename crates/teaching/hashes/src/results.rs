@@ -54,7 +54,7 @@ impl Input {
 pub(crate) type Inputs = [Rc<[String]>; Input::ALL.len()];
 
 /// The hashes computed so far for one input, in the order of its texts.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Hashed {
     pub hashes: Vec<Hash>,
     /// The error that stopped the hashing.
@@ -64,6 +64,7 @@ pub(crate) struct Hashed {
 }
 
 /// A function's hashes, and each test's result once it has all that it needs.
+#[derive(Clone)]
 pub struct Results {
     pub(crate) function: Function,
     pub(crate) built_in: Option<KnownHash>,

@@ -367,3 +367,22 @@ proptest! {
         prop_assert!(Linked::from_address(&address[..address.len() - cut]).unwrap().is_err());
     }
 }
+
+#[test]
+fn every_tab_has_a_drawing_in_which_keys_stay_text() {
+    let keys = ["<i>a", "a<i>"].map(str::to_owned);
+    let mut playground = after([run("sum"), Action::SetKeys(Keys::Own(keys.into()))]);
+    for (tab, expected) in Tab::ALL.into_iter().zip([
+        "moved on a ring",
+        "&lt;i&gt;a, a&lt;i&gt;",
+        "<svg",
+        "on a ring, node",
+    ]) {
+        playground.apply(Action::Show(tab));
+        let drawing = playground.drawing().unwrap();
+        assert!(drawing.contains(expected), "{drawing}");
+        assert!(drawing.contains("Your hash") && !drawing.contains("<i>"));
+    }
+    playground.apply(run("first 8"));
+    assert_eq!(playground.drawing(), None);
+}

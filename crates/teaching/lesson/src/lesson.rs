@@ -20,6 +20,7 @@ use crate::path::Path;
 use crate::prose::{Block, Inline, Link};
 use crate::puzzle::Puzzle;
 use crate::question::Question;
+use crate::scene::Scene;
 use crate::slider::Slider;
 use crate::staging::Staging;
 use crate::suite::Suite;
@@ -261,6 +262,9 @@ pub struct Step {
     pub sweep: Option<Arc<sweep::Plan>>,
     /// Whether its goal is a design brief.
     pub is_brief: bool,
+    /// In a story, its own system and run.
+    #[serde(skip)]
+    pub scene: Option<Arc<Scene>>,
 }
 
 impl Course {
@@ -460,11 +464,11 @@ impl Lesson {
         }
     }
 
-    /// Whether the lesson has an exercise, or was built from a shared story whose opening run has a
-    /// program.
+    /// Whether the lesson has an exercise, or was built from a story of one system whose opening
+    /// run has a program.
     pub fn is_written(&self) -> bool {
         self.steps.iter().any(|step| step.by_code)
-            || self.story.is_some() && !self.opening.code.is_empty()
+            || self.story.is_some() && !self.opening.code.is_empty() && self.scene(0).is_none()
     }
 
     /// Whether the program is shown beside the stage in every step. A protocol's source is too long
@@ -487,10 +491,15 @@ impl Lesson {
         steps.any(|(index, candidate)| candidate.by_code && (index == step || is_last))
     }
 
-    /// The run at the start of a step: the opening, with the earlier steps' actions applied.
+    /// The run at the start of a step: its scene's, or else the opening with the earlier steps'
+    /// actions applied.
     pub fn moment(&self, step: usize) -> Run {
-        let before = self.steps.iter().take(step);
-        let run = before.fold(self.opening.clone(), |run, step| {
+        let (start, applied) = match self.scene(step.min(self.steps.len().saturating_sub(1))) {
+            Some(scene) => (&scene.run, 0),
+            None => (&self.opening, step),
+        };
+        let before = self.steps.iter().take(applied);
+        let run = before.fold(start.clone(), |run, step| {
             let run = run.after(Panes::All, &step.action);
             let played = step.action.play.parse().map_or(0, Span::as_nanos);
             let at = run.at + played;

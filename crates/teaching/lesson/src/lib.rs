@@ -33,6 +33,7 @@ pub mod practice;
 mod prose;
 pub mod puzzle;
 pub mod question;
+pub mod scene;
 pub mod sentences;
 pub mod slider;
 pub mod specimen;

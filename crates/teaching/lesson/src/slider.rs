@@ -1,6 +1,10 @@
 //! The setting that a lesson's step offers as a slider.
 
+use faultline_systems::{ParamKind, ParamSpec, Value};
 use serde::{Deserialize, Serialize};
+
+/// Unless the author lists values, a number is offered at these multiples of the run's own.
+const FACTORS: [f64; 7] = [0.25, 0.5, 0.75, 1.0, 1.25, 1.5, 2.0];
 
 /// A step's slider.
 ///
@@ -21,4 +25,18 @@ pub struct Slider {
     /// Whether it comes from the article's figure, and so is offered only if its runs are quick.
     #[serde(skip)]
     pub is_from_article: bool,
+}
+
+/// Stops around a value, as text. The parameter may refuse some of them.
+pub fn values_around(spec: &ParamSpec, own: Value) -> Vec<String> {
+    if let ParamKind::Choice { options, .. } = spec.kind {
+        return options.iter().map(|(name, _)| (*name).to_owned()).collect();
+    }
+    let scaled = |factor: f64| match own {
+        Value::Int(own) => Value::Int((own as f64 * factor).round() as i64),
+        Value::Float(own) => Value::Float(own * factor),
+        Value::Span(own) => Value::Span(own.scaled(factor)),
+        Value::Bool(_) | Value::Choice(_) => Value::Bool(factor > 1.0),
+    };
+    FACTORS.map(|factor| scaled(factor).to_string()).into()
 }

@@ -60,7 +60,12 @@ impl LessonCopy {
             let steps = copy.lesson.steps.iter().map(|step| {
                 let mut action = step.action.clone();
                 action.label.clear();
-                (step.id.clone(), action, step.staging.clone())
+                (
+                    step.id.clone(),
+                    action,
+                    step.staging.clone(),
+                    step.scene.clone(),
+                )
             });
             (steps.collect::<Vec<_>>(), copy.lesson.opening.clone())
         };

@@ -2,7 +2,7 @@
 //!
 //! The run is checked after every update, so a change counts whichever control has made it. In a
 //! playground the baseline is the run as it was when the gesture began. In a lesson it is always
-//! the lesson's own run.
+//! the lesson's own run. A story's scene brings its own earlier run, until the reader changes it.
 
 pub(crate) mod carried;
 mod step_slider;
@@ -55,6 +55,8 @@ pub(crate) struct Experiment {
     /// The reader has asked for a longer timeline.
     is_extended_by_user: bool,
     needs_announcement: bool,
+    /// Whether the outlook has the comparison of a story's scene.
+    is_of_scene: bool,
     loading: Loading,
     carried: carried::Carried,
     /// How the panes looked before a change, kept until the replay with that change reaches the
@@ -145,7 +147,8 @@ impl LessonState {
 
     /// The question that the run on the stage answers.
     pub fn question(&self) -> Option<&'static Question> {
-        self.playback.outlook.question()
+        let question = self.playback.outlook.question();
+        question.filter(|_| self.content.is_playground())
     }
 
     /// The setting whose last change *Only from now on* could reapply from the cursor.
@@ -159,6 +162,9 @@ impl LessonState {
     /// question, solve a goal or reveal an incident's cause.
     fn shows_whole_run(&self) -> bool {
         let session = self.session();
+        if self.shows_scene_result() {
+            return true;
+        }
         if self.activity.has_stage() || session.system().takes_design() {
             return false;
         }
@@ -176,6 +182,7 @@ impl LessonState {
 
     /// Keeps the whole run's result in step with the run; returns whether the page looks different.
     pub(crate) fn follow_experiment(&mut self) -> bool {
+        self.follow_scene();
         if !self.shows_whole_run() {
             let experiment = &mut self.experiment;
             experiment.repeats = false;
@@ -205,6 +212,23 @@ impl LessonState {
         let end = self.experiment_end(&run);
         self.playback.look_ahead(end, self.environment.summarise);
         has_changed || has_grown || has_new_period
+    }
+
+    /// Starts afresh when the reader leaves a scene's own run, or comes back to it.
+    fn follow_scene(&mut self) {
+        let is_of_scene = self.shows_scene_result();
+        if std::mem::replace(&mut self.experiment.is_of_scene, is_of_scene) == is_of_scene {
+            return;
+        }
+        self.playback.outlook.restart();
+        if let Some(saved) = self.scene_result().filter(|_| is_of_scene).cloned() {
+            self.adopt(saved);
+        }
+    }
+
+    /// Whether the earlier run comes from a link or a scene, instead of from the lesson's step.
+    fn brings_earlier_run(&self) -> bool {
+        self.content.is_playground() || self.experiment.is_of_scene
     }
 
     /// Extends a playground's timeline until the reader's last command has had time to play out,
@@ -251,6 +275,14 @@ impl LessonState {
         if self.content.is_playground() {
             return timeline_end;
         }
+        if let Some(result) = self.scene_result() {
+            let has_same_period = self.experiment.is_of_scene || self.has_moved_slider();
+            return if has_same_period {
+                result.end
+            } else {
+                timeline_end
+            };
+        }
         let moment = self.step_moment();
         if self.playback.outlook.is_of_step() {
             return moment;
@@ -293,10 +325,11 @@ impl LessonState {
             Some(ChangeOrigin::Question(question, _)) => Some(question),
             _ => None,
         };
+        let is_said = self.scene_report().is_some();
         let outcome = Outcome::of(self.session());
         let previous = self.playback.outlook.replace(outcome, question);
         let experiment = &mut self.experiment;
-        experiment.needs_announcement = origin.is_some() || previous.is_some();
+        experiment.needs_announcement = origin.is_some() || previous.is_some() || is_said;
         experiment.repeats = matches!(
             origin,
             Some(ChangeOrigin::Setting(_) | ChangeOrigin::Question(..))
@@ -306,7 +339,7 @@ impl LessonState {
             _ => None,
         };
         if !self.content.is_playground() {
-            if !self.playback.outlook.has_baseline() {
+            if !self.playback.outlook.has_baseline() && !self.experiment.is_of_scene {
                 let lesson_run = self.lesson_outcome();
                 self.playback.outlook.set_baseline(lesson_run);
             }
@@ -453,11 +486,15 @@ impl LessonState {
     /// without the change that the question asks about.
     pub(crate) fn ask(&mut self, question: &'static Question) {
         let [before, after] = question.runs(self.session().system());
+        let view = match self.stage_view.shown(&self.playback) {
+            Shown::Both => Shown::Both,
+            _ => Shown::Result,
+        };
         self.start_scenario(&after);
         let baseline = Outcome::of_run(self.session(), &before).ok();
         self.experiment.pending = Some(ChangeOrigin::Question(question, baseline));
         if !self.stage_view.has_room() {
-            self.stage_view.choose(ViewChoice::Show(Shown::Result));
+            self.stage_view.choose(ViewChoice::Show(view));
         }
     }
 }

@@ -33,6 +33,7 @@
 //! | a slider's or a stepper's values, or a command's form | [`controls`] |
 //! | what the editor says about a program | [`program`] |
 //! | how an edited copy opens, and the editor's preview | [`copy`], [`preview`] |
+//! | how a story changes its system, and what *Add to a story* keeps | [`story`] |
 //! | what a lab's instructor is told | [`lab`] |
 //! | a saved image or animation | [`share`] |
 //! | the theme, or when a backup is offered | [`site`] |
@@ -80,6 +81,7 @@ pub mod speaker;
 mod speech;
 pub mod stage;
 pub mod state;
+pub mod story;
 pub mod studio;
 pub mod tour;
 mod update;

@@ -60,6 +60,8 @@ pub enum Message {
     Resized {
         /// Whether it has room for the cluster and the results side by side.
         has_room: bool,
+        /// Whether it would have in smaller type, as on a projector.
+        can_shrink: bool,
     },
     /// The browser has entered or left full screen.
     FullScreenChanged,
@@ -140,4 +142,8 @@ pub struct Environment {
     pub summarise: Option<Summarise>,
     /// The function that recognises a link's question. It loads with `summarise`.
     pub find_question: Option<FindQuestion>,
+    /// The function that changes a story's scene. It loads with the story.
+    pub enter_scene: Option<crate::story::EnterScene>,
+    /// The function that finds a recording which was made when the story opened.
+    pub recorded_ahead: Option<crate::story::RecordedAhead>,
 }

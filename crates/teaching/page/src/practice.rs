@@ -313,6 +313,10 @@ impl Practice {
             Press::Reveal | Press::Solve if self.answer.is_none() && page.is_presenting() => {
                 self.reveal(page);
             }
+            // An answer that is playing out must be seen before another problem replaces it.
+            Press::Next | Press::Reveal if self.answer.is_some() && !self.has_verdict => {
+                self.go_onward(page);
+            }
             Press::Next if page.is_voting() => {
                 page.tell_presenter("A vote is under way. Finish it, or press Esc, before N.");
             }

@@ -25,6 +25,8 @@ const STAGE_SIZE: Size = Size {
 pub struct PreviewRequest {
     /// The address of the copy, from the `#` on.
     pub address: String,
+    /// The file of a story that is too long for that address to hold.
+    pub file: Option<String>,
     /// The id of a step or a challenge.
     pub step: String,
     /// Which of its texts is being written.
@@ -57,6 +59,7 @@ pub struct Unmarked {
 impl LessonState {
     /// Shows what the editor wants, in a lesson that differs from the open one only in its words.
     pub fn preview(&mut self, lesson: Rc<Lesson>, request: &PreviewRequest) -> Vec<Effect> {
+        let lesson = Rc::new(lesson.at_scene(self.session().step_index()));
         self.content.reword(Rc::clone(&lesson));
         self.playback
             .session_without_repaint()
@@ -132,15 +135,17 @@ impl LessonState {
         if self.content.is_preview() && self.expected_solution() == Some(&run.code) {
             run.code.clone_from(&moment.code);
         }
+        let follow = match session.pane_count() {
+            1 => String::new(),
+            _ => session.pane_id(view.followed(session)).to_owned(),
+        };
         Capture {
+            step: self.capture_step(run.clone(), shown, follow.clone()),
             run,
             is_untouched: is_at_moment && !self.content.is_playground()
                 || self.activity.has_stage() && session.command_count() == moment.commands.len(),
             view: shown,
-            follow: match session.pane_count() {
-                1 => String::new(),
-                _ => session.pane_id(view.followed(session)).to_owned(),
-            },
+            follow,
         }
     }
 
@@ -150,6 +155,7 @@ impl LessonState {
         let session = self.session();
         if session.needs_recording()
             || self.shows_sweep()
+            || self.scene().is_some_and(|scene| scene.cover.is_some())
             || self.playback.is_playing()
             || !self.is_narrated()
         {

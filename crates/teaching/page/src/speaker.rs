@@ -3,6 +3,7 @@
 
 mod stopwatch;
 
+use faultline_experiments::story_results::StoryResults;
 use faultline_lesson::question::Question;
 use faultline_lesson::{Block, Step};
 use faultline_session::exports::html;
@@ -164,6 +165,17 @@ impl LessonState {
         cue
     }
 
+    /// Puts a story's hash step in a cue, once its results are known.
+    pub fn add_hashes_to_cue(&self, results: &StoryResults, cue: &mut Cue) {
+        let Some(hashes) = results.hashes_at(self.lesson(), self.session().step_index()) else {
+            return;
+        };
+        cue.stage = Some(hashes.drawing.clone());
+        if !cue.is_ending && self.scene().is_some_and(|scene| scene.says_result) {
+            cue.now.say += &html::element("p", &escaped(&hashes.sentence));
+        }
+    }
+
     fn ending_cue(&self, slide: &Slide, step: Cue) -> Cue {
         let recap = StepNotes {
             say: html::blocks(&recap::points(self.lesson(), self.ended_part())),
@@ -250,7 +262,9 @@ impl LessonState {
             let marks = &self.playback.focus().marks;
             html::results(session, &views.collect::<Vec<_>>(), marks, size)
         };
+        let is_covered = self.scene().is_some_and(|scene| scene.cover.is_some());
         let stage = || match self.stage_view.shown(&self.playback) {
+            _ if is_covered => html::element("p", "This step is shown only on the projector."),
             Shown::Result => results(PICTURE_SIZE),
             Shown::Mechanism => mechanism(PICTURE_SIZE),
             Shown::Both => {
@@ -259,7 +273,8 @@ impl LessonState {
             }
         };
         let lab = session.lab(session.followed_pane());
-        let nodes = lab.kernel().ids().zip(lab.node_names()).take(NODES_MAX);
+        let nodes = lab.kernel().ids().zip(lab.node_names());
+        let nodes = nodes.take(if is_covered { 0 } else { NODES_MAX });
         let is_down = |node| lab.kernel().status(node) == Some(Status::Down);
         let mut now = StepNotes::of(step);
         let mut offer = self.presenter_action();
@@ -271,7 +286,12 @@ impl LessonState {
                 .question()
                 .map_or_else(|| self.heading(), |question| question.title());
         }
-        if let Some(report) = self.report_on_run()
+        if self.shows_scene_result() {
+            let sentence = self.scene_report().and_then(|report| report.sentence);
+            now.say.extend(
+                sentence.map(|sentence| html::element("p", &escaped(&sentence.to_string()))),
+            );
+        } else if let Some(report) = self.report_on_run()
             && let Some(sentence) = report.sentence
         {
             // The last sentence would pass for the answer to the new title.

@@ -193,12 +193,15 @@ impl LessonState {
         let mut has_change_to_report = false;
         let step = self.session().step_index();
         while let Some(message) = self.next_message() {
+            let is_change_report = matches!(message, Message::Changed);
             // Plain playback needs no update of the speaker view, which polls often enough.
-            let is_plain_playback =
-                matches!(message, Message::Changed) && self.playback.is_playing();
+            let is_plain_playback = is_change_report && self.playback.is_playing();
             looks_different |= self
                 .safeguard(message)
                 .is_none_or(|message| self.dispatch(message));
+            if !is_change_report {
+                self.play_recorded_ahead();
+            }
             if !is_plain_playback {
                 has_change_to_report = true;
                 self.check_fingerprints();
@@ -280,7 +283,13 @@ impl LessonState {
             Message::VotingLoaded(voting) => self.install_voting(voting),
             Message::Room(status) => _ = self.with_voting(|voting, _| voting.hear(&status)),
             Message::RecapPaged(page) => self.ending.recap_page = page,
-            Message::Resized { has_room } => return self.stage_view.set_has_room(has_room),
+            Message::Resized {
+                has_room,
+                can_shrink,
+            } => {
+                let view = &mut self.stage_view;
+                return view.set_has_room(has_room) | view.set_can_shrink(can_shrink);
+            }
             Message::FullScreenChanged => self.request_presenting(Request::ScreenChanged),
             Message::SpeakerConnected => self.set_presenting(true),
             Message::SpeakerPress(press) => self.press_from_speaker(press),

@@ -2,9 +2,8 @@
 //!
 //! The same [`Edits`] are a draft in the browser, a link and a file in a course's folder.
 //! [`Original::apply`] makes a lesson of them, in the page and in `faultline site` alike, so a copy
-//! goes on receiving corrections to whatever it has not changed. A story is a copy that keeps none
-//! of the original's steps. The [`Editor`] is the logic of the page's form.
-//!
+//! goes on receiving corrections to whatever it has not changed. A story has no original: each of its
+//! steps brings a scene of its own. The [`Editor`] is the logic of the page's form.
 
 mod annotations;
 mod apply;
@@ -17,14 +16,18 @@ mod markdown;
 mod moment;
 mod original;
 mod problem;
+mod scene;
+mod stored_step;
 mod story;
 
-pub use apply::{Edited, StepNote};
+pub use apply::{Edited, StepNote, refused_scene};
 pub use editor::{Capture, Editor, LabelField, Row};
 pub use field::{Field, MAX_ADDED, Place};
 pub use file::{Edits, Entry, FileError, SUFFIX, StoryOf};
 pub use labels::{Label, Section};
-pub use link::CopyLinkError;
+pub use link::{CopyLinkError, StoryName};
 pub use moment::Moment;
 pub use original::{Original, outline_of};
 pub use problem::{Problem, Severity};
+pub use scene::{CapturedRun, STORY};
+pub use stored_step::{StepError, StoredStep, saved_stories};

@@ -47,7 +47,10 @@ impl Session {
         let index = self.step_index();
         let now = experiment(self.edits());
         if script.step != index || script.runs.is_empty() {
-            let runs = [index, index + 1].map(|index| lesson.moment(index));
+            // A story's button may lead to another scene without playing this one's run on.
+            let jumps = (self.current_step())
+                .is_some_and(|step| step.scene.is_some() && step.action.play.is_empty());
+            let runs = [index, index + usize::from(!jumps)].map(|index| lesson.moment(index));
             // Most lessons already write their runs in normal form, so compare directly first to
             // avoid starting them.
             if runs.iter().any(|run| experiment(run.clone()) == now) {

@@ -53,7 +53,9 @@ impl Session {
             let pair = self.steps().get(index..index + 2)?;
             // Compared steps share their charts' scales. A step that asks a question is not
             // compared with the next, because the scale would hint at the answer.
+            // A story's scenes keep the scales with which they were captured.
             let shows_results = pair[0].options.is_empty()
+                && pair[0].scene.is_none()
                 && pair
                     .iter()
                     .all(|step| step.staging.view != Shown::Mechanism);
@@ -106,6 +108,9 @@ impl Session {
         let later = steps.iter().skip(self.step_index() + 1);
         let mut hidden: Vec<_> = later.flat_map(|step| step.staging.reveal.clone()).collect();
         let step = self.current_step();
+        if let Some(scene) = step.and_then(|step| step.scene.as_ref()) {
+            hidden.clone_from(&scene.hidden);
+        }
         if step.is_some_and(|step| !step.options.is_empty()) {
             hidden.push(FAULT_BUTTONS.to_owned());
         }

@@ -23,6 +23,8 @@ use crate::{Cache, Files, originals, tape};
 const COURSE: &str = "course";
 const TAPES: &str = "code/tapes";
 const ARTICLES: &str = "read";
+/// The suffix of the file with a lesson's solutions in words.
+const SOLUTIONS: &str = ".solutions.bin";
 /// A summary counts lessons instead of naming them if there are more than this.
 const MAX_NAMED_LESSONS: usize = 6;
 /// The folders of a site that belong to its course.
@@ -117,7 +119,9 @@ impl Assembly {
                 cache,
             );
             solutions::withhold_debriefs(&mut course, &private, &mut withheld);
-            withheld.leak = solutions::answer_elsewhere(&course, &private, &secret);
+            withheld.leak = solutions::answer_elsewhere(&course, &private, &secret).or_else(|| {
+                solutions::answer_in_story(&selection, &course, &private, runner, cache)
+            });
             let goals = solutions::goal_files(&course, &mut withheld);
             let mut assembly = Self::with(&selection, course, title, &playgrounds);
             assembly.files.extend(goals.into_iter().map(in_course));
@@ -221,8 +225,8 @@ impl Assembly {
         &self.warnings
     }
 
-    /// Makes one of the other files: a tape, their index, a still, a card or part of an article.
-    /// None if the site has no such file.
+    /// Makes one of the other files: a tape, their index, a still, a card, part of an article or a
+    /// lesson's solutions in words. None if the site has no such file.
     ///
     /// # Errors
     /// A program of the lesson fails.
@@ -242,9 +246,11 @@ impl Assembly {
             return Ok(self.tape(lesson, run, maker)?.map(|tape| tape.content));
         }
         let lesson = |slug: Option<&str>| self.course.lesson(slug?);
-        let files = match (lesson(article_slug(address)), lesson(opening_slug(address))) {
-            (Some(lesson), _) => self.article(lesson, maker),
-            (_, Some(lesson)) => self.opening(lesson, maker),
+        let slugs = [article_slug, opening_slug, solutions_slug].map(|slug_of| slug_of(address));
+        let files = match slugs.map(lesson) {
+            [Some(lesson), ..] => self.article(lesson, maker),
+            [_, Some(lesson), _] => self.opening(lesson, maker),
+            [.., Some(lesson)] => self.solutions(lesson, maker),
             _ => Vec::new(),
         };
         let file = files.into_iter().find(|file| file.address == address);
@@ -288,7 +294,7 @@ impl Assembly {
         exists
     }
 
-    /// A lesson's tapes, opening and article, and its first failure.
+    /// A lesson's tapes, opening, article and solutions, and its first failure.
     fn lesson_files(&self, index: usize, maker: Maker) -> (Vec<SiteFile>, Option<String>) {
         let lesson = &self.course.lessons[index];
         let runs = self.runs(index);
@@ -302,6 +308,7 @@ impl Assembly {
         }
         generated.extend(self.opening(lesson, maker));
         generated.extend(self.article(lesson, maker));
+        generated.extend(self.solutions(lesson, maker));
         (generated, warning)
     }
 
@@ -344,6 +351,14 @@ impl Assembly {
             .opening(lesson, &opening, addresses)
     }
 
+    fn solutions(&self, lesson: &Lesson, maker: Maker) -> Vec<SiteFile> {
+        if self.withheld.slugs.contains(&lesson.slug) {
+            return Vec::new();
+        }
+        let address = format!("{COURSE}/{}{SOLUTIONS}", lesson.slug);
+        self.recorder(lesson, maker).solutions(lesson, address)
+    }
+
     fn recorder<'a>(&'a self, lesson: &Lesson, maker: Maker<'a>) -> Recorder<'a> {
         let is_private = self.withheld.slugs.contains(&lesson.slug);
         let originals = is_private.then_some(&self.withheld.originals);
@@ -382,6 +397,10 @@ fn opening_slug(address: &str) -> Option<&str> {
     opening::SUFFIXES
         .into_iter()
         .find_map(|suffix| name.strip_suffix(suffix))
+}
+
+fn solutions_slug(address: &str) -> Option<&str> {
+    within(address, COURSE)?.strip_suffix(SOLUTIONS)
 }
 
 fn within<'a>(address: &'a str, folder: &str) -> Option<&'a str> {

@@ -1,5 +1,6 @@
-//! Makes tapes, stills and articles, unless they are in the cache.
+//! Makes tapes, stills, articles and worded solutions, unless they are in the cache.
 
+use faultline_compiler::solutions_in_words;
 use faultline_lesson::Lesson;
 use faultline_lesson::parser::Files;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
@@ -129,6 +130,19 @@ impl Recorder<'_> {
                 self.store_in_cache(lesson, &file.key, &file.content);
             }
             files
+        })
+    }
+
+    /// The solutions of a lesson's goals in words, for the page's answer key. The page could name
+    /// a solution's moves only by playing them, for which many lessons need the engine.
+    pub fn solutions(&self, lesson: &Lesson, address: String) -> Vec<SiteFile> {
+        let inputs = cache::key(&(&*lesson.goals, &lesson.duration, lesson.protocol()));
+        let cached = self.cached(&inputs, std::slice::from_ref(&address));
+        cached.unwrap_or_else(|| {
+            let content = tape::encoded(&solutions_in_words(lesson, Some(self)));
+            let file = SiteFile::new(&inputs, (address, content));
+            self.store_in_cache(lesson, &file.key, &file.content);
+            vec![file]
         })
     }
 

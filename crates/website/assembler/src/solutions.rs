@@ -8,6 +8,7 @@
 mod debriefs;
 mod exercise;
 mod goals;
+mod stories;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,6 +20,7 @@ use faultline_run::Runner;
 pub use debriefs::{answer_elsewhere, withhold_debriefs};
 use exercise::Exercise;
 pub use goals::goal_files;
+pub use stories::answer_in_story;
 
 use crate::Cache;
 

@@ -8,8 +8,8 @@ use anyhow::{Context as _, Result, ensure};
 
 /// The prefixes of the tapes and articles.
 pub const FOLDERS: [&str; 2] = ["code/tapes/", "read/"];
-/// An article's figures and a lesson's stills lie among the lessons' files.
-const SUFFIXES: [&str; 2] = [".figures.bin", ".still.json"];
+/// An article's figures, and a lesson's stills and worded solutions, lie among the lessons' files.
+const SUFFIXES: [&str; 3] = [".figures.bin", ".still.json", ".solutions.bin"];
 
 /// The assembler, which is started by the first request and then kept.
 #[derive(Default)]

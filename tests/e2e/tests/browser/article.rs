@@ -71,6 +71,29 @@ async fn a_goal_is_played_in_its_box(page: &Page) -> Result<()> {
     page.wait_for(".outcome[open]").await.map(drop)
 }
 
+/// Expects the first goal's solution to have been shown, which does not solve it.
+async fn a_challenge_is_marked_once_the_reader_has_solved_it(page: &Page) -> Result<()> {
+    const BOX: &str = ".task:has([href$='step=retire'])";
+    const MARKED: &str = "[...document.querySelectorAll('.solved')]
+        .filter((mark) => mark.checkVisibility())
+        .map((mark) => mark.closest('.turn').querySelector('a').hash).join()";
+    ensure!(page.run(&format!("return {MARKED};")).await? == "");
+    page.click(&format!("{BOX} button.try")).await?;
+    page.until(
+        "(() => {
+            const find = (selector) => frames[0]?.document.querySelector(selector);
+            const move = find('#all-moves [aria-label$=\"Node B\"]');
+            if (!find('#verdict')) (move ?? find('#go'))?.click();
+            return !!find('#verdict.won');
+        })()",
+    )
+    .await?;
+    let is_marked = format!("{MARKED} === '{SHARDING}?step=retire'");
+    page.until(&is_marked).await?;
+    page.client.refresh().await?;
+    page.until(&is_marked).await
+}
+
 #[tokio::test]
 async fn on_a_phone_the_article_is_one_click_from_the_steps_and_back() -> Result<()> {
     let phone = Visit {
@@ -110,6 +133,7 @@ async fn on_a_phone_the_article_is_one_click_from_the_steps_and_back() -> Result
         a_goal_is_played_in_its_box(page)
             .await
             .context("the goal")?;
+        (a_challenge_is_marked_once_the_reader_has_solved_it(page).await).context("the mark")?;
         page.click("#steps").await?;
         page.wait_for("#article").await?;
         lesson::until_shown(page).await

@@ -36,7 +36,7 @@ fn node_assembles_the_same_files_as_the_native_program() -> Result<()> {
     under_node(&site, "lessons", &scratch, "")?;
     for entry in fs::read_dir(site.join("course"))? {
         let address = format!("course/{}", entry?.file_name().display());
-        let is_on_demand = [".figures.bin", ".still.json", ".card.png"]
+        let is_on_demand = [".figures.bin", ".still.json", ".card.png", ".solutions.bin"]
             .iter()
             .any(|ending| address.ends_with(ending));
         if !is_on_demand && !address.ends_with("inventory.json") {

@@ -132,6 +132,7 @@ async fn the_key_is_printed_apart_and_on_request(page: &Page) -> Result<()> {
     for has_answer in [true, false] {
         let text = printed(page, PrintSize::A4).await?.concat();
         ensure!(text.contains("Answer:80%") == has_answer, "{text}");
+        ensure!(text.contains("Asolution:NodeB:") == has_answer, "{text}");
     }
     Ok(())
 }

@@ -5,11 +5,12 @@ use faultline_e2e::fantoccini::wd::WindowHandle;
 use faultline_e2e::{Broker, Page, Visit, visit};
 
 use super::support::keyboard::{Key, press, press_after_pause, skip_to_the_answer};
-use super::support::{clock, lesson};
+use super::support::{clock, course, lesson, overprint};
 
 /// A step with a prediction whose first option is right.
 const PREDICTION: &str = "#/06-quorums?step=one-down";
 const DECISION: &str = "#/17-agreement?step=restriction";
+const PROBLEM: &str = "#/practice?problem=09-bully.winner.1";
 const DIALOG: &str = "document.getElementById('live-room')?.contentDocument";
 
 struct Lecture<'a> {
@@ -41,6 +42,7 @@ async fn a_class_votes_through_reloads_and_a_broker_restart() -> Result<()> {
             .context("the first vote")?;
         lecture.second_vote().await.context("the second vote")?;
         lecture.decision().await.context("the next lesson")?;
+        lecture.other_pages().await.context("other pages")?;
         lecture.second_tab().await.context("a second tab")?;
         lecture.end().await.context("ending the room")?;
         page.assert_clean_apart_from(Some(&broker)).await
@@ -161,6 +163,7 @@ impl<'a> Lecture<'a> {
         self.page
             .wait_for("#vote:not(:has(.vote-bar, .right)) ~ .join-corner img")
             .await?;
+        overprint::assert_none(self.page, "during the vote").await?;
         self.page.assert_accessible().await
     }
 
@@ -177,7 +180,8 @@ impl<'a> Lecture<'a> {
         press_after_pause(self.page, Key::PageDown).await?;
         let shares = "[...document.querySelectorAll('.vote-chart .vote-bar')]
             .map((bar) => bar.textContent).join() === '33%,67%,67%,0%,0%,33%'";
-        self.page.until(shares).await
+        self.page.until(shares).await?;
+        overprint::assert_none(self.page, "with the chart").await
     }
 
     async fn decision(&self) -> Result<()> {
@@ -188,7 +192,60 @@ impl<'a> Lecture<'a> {
         self.projector_shows("#turnout", "1 of 3").await?;
         skip_to_the_answer(self.page).await?;
         self.projector_shows("#vote-status", "The room chose “Grant the vote”")
-            .await
+            .await?;
+        overprint::assert_none(self.page, "with the room's choice").await
+    }
+
+    /// The room's code stays clear of every kind of page, also when a vote enlarges it.
+    async fn other_pages(&self) -> Result<()> {
+        let page = self.page;
+        for address in [PROBLEM, "#/rate-limit", &course::story_link()?] {
+            lesson::follow(page, address).await?;
+            // Presenter mode ends on the way into or out of the practice.
+            if page.run("return !document.querySelector('.room');").await? == true {
+                press(page, ['f']).await?;
+            }
+            if address == "#/rate-limit" {
+                page.click("#show-both").await?;
+                page.click("#close-panel").await?;
+            }
+            page.wait_for(".join-corner img").await?;
+            overprint::assert_none(page, address).await?;
+            press(page, ['a']).await?;
+            page.wait_for("#vote[data-open]").await?;
+            overprint::assert_none(page, &format!("a vote at {address}")).await?;
+            if address == "#/rate-limit" {
+                // The vote takes height from the stage, which must not make the view flicker.
+                for _ in 0..4 {
+                    lesson::until_painted(page).await?;
+                    let view = "return document.getElementById('stages').dataset.shown;";
+                    ensure!(page.run(view).await? == "both", "the view has changed");
+                }
+            }
+            if address == PROBLEM {
+                (self.an_overprint_is_noticed().await).context("testing the check")?;
+            }
+            press(page, [Key::Escape.into()]).await?;
+            page.wait_for(".room:not(:has(#vote))").await?;
+        }
+        Ok(())
+    }
+
+    async fn an_overprint_is_noticed(&self) -> Result<()> {
+        let restyle = |selector: &str, style: &str| {
+            format!("document.querySelector({selector:?}).style.cssText = {style:?};")
+        };
+        for (selector, style, expected) in [
+            (".scene", "padding-top: 0", "/join” overprints the stage"),
+            (".scene", "padding-right: 0", "img overprints the stage"),
+            ("#question", "margin-top: -1.2em", "” overprints “"),
+        ] {
+            self.page.run(&restyle(selector, style)).await?;
+            let problems = overprint::problems(self.page).await?.join("\n");
+            ensure!(problems.contains(expected), "{style}: {problems}");
+            self.page.run(&restyle(selector, "")).await?;
+        }
+        Ok(())
     }
 
     /// A second tab offers to take over the room, and leaves it alone if that is declined.

@@ -5,7 +5,7 @@ use faultline_e2e::{Visit, visit};
 
 use super::support::keyboard::{Key, has_focus, press};
 use super::support::layout::assert_layout;
-use super::support::{lesson, pixels};
+use super::support::{lesson, overprint, pixels};
 
 #[tokio::test]
 async fn problems_follow_one_another_by_keyboard_and_each_has_an_address() -> Result<()> {
@@ -35,7 +35,13 @@ async fn problems_follow_one_another_by_keyboard_and_each_has_an_address() -> Re
         assert_layout(page, "#main", false, "on a laptop").await?;
         page.assert_accessible().await?;
 
-        page.until("!document.querySelector('[data-button-new]')")
+        page.run("Element.prototype.requestFullscreen = async () => {};")
+            .await?;
+        press(page, ['f']).await?;
+        overprint::assert_none(page, "on the projector").await?;
+        press(page, ['f']).await?;
+
+        page.until("!document.querySelector('.room, [data-button-new]')")
             .await?;
         press(page, [Key::Enter.into()]).await?;
         lesson::until_changed(page, "#question", &first).await?;

@@ -7,7 +7,7 @@ use faultline_e2e::{Page, Visit, visit};
 use super::support::keyboard::{Key, press, press_after_pause, skip_to_the_answer};
 use super::support::layout::assert_layout;
 use super::support::lesson::{self, SHARDING, step};
-use super::support::{clock, course};
+use super::support::{clock, course, overprint};
 
 /// A step with a question of three options. It is the second step of its lesson.
 const QUESTION: &str = "#/17-agreement?step=written";
@@ -140,6 +140,9 @@ async fn every_step_fits_a_low_screen() -> Result<()> {
                     if overflow != 0 {
                         problems.push(format!("{address}, step {at}: {overflow} px too high"));
                     }
+                    for problem in overprint::problems(page).await? {
+                        problems.push(format!("{address}, step {at}: {problem}"));
+                    }
                     if at == last {
                         break;
                     }
@@ -224,6 +227,7 @@ async fn hands_are_counted_and_what_was_drawn_goes_with_the_step(page: &Page) ->
         "the stage had {height} px, and has {now}"
     );
     assert_layout(page, "#main", false, "with the bars").await?;
+    overprint::assert_none(page, "with the bars").await?;
     page.assert_accessible().await?;
     press(page, ['f']).await?;
     page.until("!document.querySelector('.room')").await

@@ -7,7 +7,7 @@ use serde_json::json;
 use super::code::until_editor_has;
 use super::support::clock;
 use super::support::keyboard::{Key, press, skip_to_the_answer};
-use super::support::lesson;
+use super::support::{course, lesson, overprint};
 
 const SCREENS: [(u32, u32); 4] = [(1280, 720), (1366, 680), (1024, 768), (1920, 1080)];
 
@@ -62,7 +62,10 @@ async fn panels_leave_the_question_the_vote_and_the_remote_alone() -> Result<()>
         page.resize(1280, 800).await?;
         (a_panel_opens_while_a_total_is_being_typed(page).await).context("typing a total")?;
         (the_terminal_does_not_trap_the_remote_control(page).await).context("the terminal")?;
-        (a_room_votes_on_a_goals_decision(page).await).context("a decision")
+        (a_room_votes_on_a_goals_decision(page).await).context("a decision")?;
+        page.resize(1280, 720).await?;
+        lesson::follow(page, &course::story_link()?).await?;
+        overprint::assert_none(page, "a story").await
     })
     .await
 }
@@ -108,6 +111,7 @@ async fn panels_fit(page: &Page, choices: &str) -> Result<()> {
             (assert_in_view(page, &[(part, min_height), (".told", 24), (choices, 40)]).await)
                 .with_context(|| format!("after {key} at {width}x{height}"))?;
         }
+        overprint::assert_none(page, &format!("after {key}")).await?;
         // The next panel starts at the screen size at which this one ended, which saves a repaint.
         screens.reverse();
     }

@@ -4,11 +4,11 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_compiler::screens::{SCREENS, Screen};
 use faultline_e2e::{Page, Visit, visit};
 
-use super::support::clock;
 use super::support::keyboard::{Key, press};
 use super::support::layout::assert_layout;
 use super::support::lesson::{self, content, until_commands_are};
 use super::support::stage::{self, MECHANISM, target};
+use super::support::{clock, overprint};
 
 const LAPTOP: (u32, u32) = (1366, 680);
 const BULLY: &str = "#/09-bully";
@@ -36,6 +36,7 @@ async fn playgrounds_are_broken_and_tuned() -> Result<()> {
         page.prefer(&[("prefers-reduced-motion", "reduce")]).await?;
         page.resize(1280, 800).await?;
         (n_r_and_w_have_sliders(page).await).context("quorums")?;
+        (more_settings_stays_as_it_was_left(page).await).context("More settings")?;
         (a_drag_and_a_question_are_answered_at_once(page).await).context("gossip")?;
         (a_steps_slider_keeps_its_step(page).await).context("a step")
     })
@@ -79,6 +80,11 @@ async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     press(page, ['f']).await?;
     page.until("document.querySelector('.room #scrub')?.checkVisibility()")
         .await?;
+    overprint::assert_none(page, "on the projector").await?;
+    page.resize(1280, 720).await?;
+    page.click(".room:has(#settings) #show-both").await?;
+    page.wait_for("#stages[data-shown=both]").await?;
+    overprint::assert_none(page, "with both pictures").await?;
     press(page, ['f']).await?;
     page.until("!document.querySelector('.room')").await
 }
@@ -102,6 +108,19 @@ async fn n_r_and_w_have_sliders(page: &Page) -> Result<()> {
             .await?;
     }
     page.assert_accessible().await
+}
+
+async fn more_settings_stays_as_it_was_left(page: &Page) -> Result<()> {
+    for state in ["[open]", ":not([open])"] {
+        page.run("document.querySelector('#more-settings > summary').click();")
+            .await?;
+        lesson::until_painted(page).await?;
+        lesson::open_panel(page, "#panel-faults").await?;
+        page.wait_for("#column:not(:has(#more-settings))").await?;
+        lesson::open_panel(page, "#panel-settings").await?;
+        page.wait_for(&format!("#more-settings{state}")).await?;
+    }
+    Ok(())
 }
 
 /// Drags a slider's thumb from its left end to a share of its width.

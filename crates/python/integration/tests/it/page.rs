@@ -13,3 +13,4 @@ mod safeguards;
 mod settings;
 mod step_sliders;
 mod steps;
+mod story;

@@ -13,6 +13,8 @@
 //! | `SLUG.thumbnail.svg` | its picture in the gallery of articles |
 //! | `SYSTEM.programs.bin` | the programs of a playground's scenarios |
 //! | `SYSTEM.protocol.bin` | the declarations of a system written in Python |
+//! | `NAME.story.bin` | the file of a published story |
+//! | `stories.bin` | each such story's name, title and first paragraph |
 //! | `outline.bin` | the featured and optional lessons, and each lesson's goals and questions in brief |
 //! | `practice.bin` | every lesson's kinds of practice problem |
 //! | `glossary.bin` | the terms |
@@ -27,7 +29,7 @@ use std::collections::BTreeMap;
 use faultline_lesson::hash_use::{self, FirstUse};
 use faultline_lesson::practice::Topic;
 use faultline_lesson::test_runner::Specification;
-use faultline_lesson::{Course, Lesson, plain};
+use faultline_lesson::{Block, Course, Lesson, plain};
 use faultline_session::reader::search::Corpus;
 
 use crate::course_files::{Playgrounds, thumbnail};
@@ -84,6 +86,14 @@ pub fn page_files(
     for (slug, _, text) in &previews {
         files.push((format!("{slug}.txt"), text.clone().into_bytes()));
     }
+    let mut stories = Vec::new();
+    for (name, edits) in selection.stories(course) {
+        let story = selection.story(course, &edits).lesson;
+        let about = story.intro.first().map(Block::plain).unwrap_or_default();
+        stories.push((name, story.title, about));
+        files.push((format!("{name}.story.bin"), encoded(&edits.to_text())));
+    }
+    files.push(("stories.bin".to_owned(), encoded(&stories)));
     for (system, programs) in playgrounds {
         files.push((format!("{system}.programs.bin"), encoded(programs)));
     }

@@ -11,7 +11,7 @@ mod search;
 mod terms;
 
 pub use answer_key::AnswerKey;
-pub use changes::solution_in_words;
+pub(super) use changes::solution_as_changes;
 pub(super) use proof::prove;
 pub use search::Trick;
 

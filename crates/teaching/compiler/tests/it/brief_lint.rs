@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use faultline_compiler::{AnswerKey, Selection, compile, lint, solution_in_words};
+use faultline_lesson::Course;
 use faultline_lesson::parser::Files;
 
 use crate::lessons::lessons;
@@ -109,7 +110,7 @@ fn the_starter_keeps_its_steps_settings_but_not_its_faults() {
 
 #[test]
 fn a_solution_is_described_as_changes_to_the_starter() {
-    let changes = solution_in_words(&key(&[]).goal);
+    let changes = solution_in_words(&Course::default(), &key(&[]).goal, None).unwrap();
     assert_eq!(changes[0], "Add Load balancer after Customers");
     assert_eq!(changes.last().unwrap(), "Tickets: set “Instances” to 2");
 }

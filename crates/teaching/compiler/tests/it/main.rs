@@ -29,6 +29,7 @@ mod samples;
 mod search;
 mod session;
 mod sliders;
+mod solutions;
 mod stored;
 mod story;
 mod sweeps;

@@ -15,6 +15,7 @@ const BATCH_KEYS: usize = 2_000;
 const BATCH_BYTES: usize = 24_000;
 
 /// The batch that the Python engine is hashing.
+#[derive(Clone)]
 pub(super) struct Pending {
     function: Function,
     input: Input,

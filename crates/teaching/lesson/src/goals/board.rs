@@ -1,7 +1,7 @@
 //! The state of an attempt, as plain data for the page or a terminal to show.
 
 use faultline_view::paint::node_name;
-use faultline_view::{Topology, push_message_id};
+use faultline_view::{NodeKind, Topology, TopologyNode, push_message_id};
 
 /// The state of an attempt at the cursor: its checklist, the available moves and any verdict.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -158,7 +158,7 @@ impl Subject {
     pub fn title(&self, cluster: &Topology) -> String {
         let id = match self {
             Self::System => return String::new(),
-            Self::Node(name) => return node_name(name),
+            Self::Node(name) => return node_title(cluster, name),
             Self::Message(id) => id,
         };
         let name = |index: u32| &*cluster.nodes[index as usize].name;
@@ -175,13 +175,26 @@ impl Subject {
         let Some(message) = message else {
             return format!("Message {id}");
         };
-        let [from, to] =
-            [message.from, message.to].map(|end| node_name(name(end)).replace("Node ", "node "));
+        let [from, to] = [message.from, message.to]
+            .map(|end| node_title(cluster, name(end)).replace("Node ", "node "));
         match &*message.detail {
             "" => format!("{}, from {from} to {to}", message.name),
             detail => format!("{} ({detail}), from {from} to {to}", message.name),
         }
     }
+}
+
+/// A node's name, or the label of a client that the stage calls something else, as it calls `bad`
+/// "Greedy user".
+fn node_title(cluster: &Topology, name: &str) -> String {
+    let is_renamed = |node: &&TopologyNode| {
+        *node.name == *name
+            && node.kind == NodeKind::Client
+            && !node.label.is_empty()
+            && !node.label.eq_ignore_ascii_case(name)
+    };
+    let renamed = cluster.nodes.iter().find(is_renamed);
+    node_name(renamed.map_or(name, |node| &*node.label))
 }
 
 /// A setting to choose.

@@ -48,6 +48,9 @@ impl LessonState {
     /// What a link needs besides the run to show the stage's result; none if the run is enough.
     pub fn saved_comparison(&self) -> Option<SavedComparison> {
         let session = self.session();
+        if self.experiment.is_of_scene {
+            return None;
+        }
         if let Some(pending) = &self.experiment.carried.pending
             && is_same_run(&pending.run, &session.edits())
         {
@@ -82,7 +85,7 @@ impl LessonState {
     /// Whether a lesson's earlier run has a program of the author's that the reader has replaced.
     /// Any other replaced program may be an exercise's answer, which a link must not pass on
     /// unseen.
-    fn is_replaced_example(&self, earlier: &Run) -> bool {
+    pub(crate) fn is_replaced_example(&self, earlier: &Run) -> bool {
         let (lesson, session) = (self.lesson(), self.session());
         let is_solution = |step| lesson.solution(Some(step)) == earlier.code;
         earlier.code != session.code()
@@ -113,7 +116,7 @@ impl LessonState {
     }
 
     /// Compares the run on the stage as `saved` says, and returns whether its earlier run fits.
-    fn adopt(&mut self, mut saved: SavedComparison) -> bool {
+    pub(super) fn adopt(&mut self, mut saved: SavedComparison) -> bool {
         let earlier = self.open_earlier_run(&saved);
         saved.before.take_if(|_| earlier.is_none());
         saved.end = self.session().end();
@@ -130,7 +133,7 @@ impl LessonState {
     /// A lesson compares with its own run, and takes only that run's program from a link.
     fn open_earlier_run(&self, saved: &SavedComparison) -> Option<Session> {
         let session = self.session();
-        let mut run = if self.content.is_playground() {
+        let mut run = if self.brings_earlier_run() {
             saved.before.clone()?
         } else {
             self.lesson().moment(session.step_index())
@@ -150,7 +153,7 @@ impl LessonState {
     }
 
     /// The run that the one on the stage is compared with, or will be once both are recorded.
-    fn earlier_run(&self) -> Option<Run> {
+    pub(crate) fn earlier_run(&self) -> Option<Run> {
         let current = self.session().edits();
         let pending = self.experiment.carried.pending.as_ref();
         let pending = pending.filter(|pending| is_same_run(&pending.run, &current));
@@ -275,6 +278,12 @@ impl LessonState {
         let Some(mut pending) = pending else {
             return false;
         };
+        if let Some(earlier) = &mut pending.earlier
+            && let Some(recorded) = self.recorded_ahead(earlier)
+        {
+            // If it is refused, the run is recorded in the usual way.
+            let _ = earlier.play(recorded);
+        }
         let needs_recording = pending
             .earlier
             .as_ref()
@@ -293,7 +302,7 @@ impl LessonState {
         let pair = sides.clone();
         let pair = pair.or_else(|| Some([earlier?.edits(), session.edits()]));
         let question = pair
-            .filter(|_| pending.saved.is_question && self.content.is_playground())
+            .filter(|_| pending.saved.is_question && self.brings_earlier_run())
             .and_then(|pair| find_question(session, &pair));
         if question.is_some() && sides.is_some() {
             self.experiment.carried.asked = sides;

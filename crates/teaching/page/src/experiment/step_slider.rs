@@ -71,10 +71,8 @@ impl LessonState {
         let slider = self.offered_slider()?;
         let session = self.session();
         let system = session.system();
-        let spec = system
-            .params
-            .iter()
-            .find(|spec| spec.name == slider.param)?;
+        let mut values = session.lab(0).values().iter();
+        let (spec, _) = values.find(|(spec, _)| spec.name == slider.param)?;
         let mut panes = 0..session.pane_count();
         let (panes, pane) = match slider.pane.as_str() {
             "" => (Panes::All, 0),
@@ -164,7 +162,9 @@ impl LessonState {
             Panes::Only(pane) => pane,
             Panes::All => self.session().followed_pane(),
         };
-        (self.is_at_step_moment() && self.has_only_slider_changed()).then(|| StepWording {
+        // A scene's result has a period of its own, and the playground's wording.
+        let is_of_step = self.scene_result().is_none() && self.is_at_step_moment();
+        (is_of_step && self.has_only_slider_changed()).then(|| StepWording {
             says: says.clone(),
             pane,
         })
@@ -173,6 +173,7 @@ impl LessonState {
     /// Whether the reader has moved the slider, and then the cursor.
     pub(crate) fn has_left_slider_moment(&self) -> bool {
         self.experiment.slider.is_latest_control
+            && self.scene_result().is_none()
             && !self.is_at_step_moment()
             && self.has_moved_slider()
             && self.has_only_slider_changed()

@@ -1,4 +1,5 @@
-//! The lesson that is being shown, which only an editor's preview changes while the page is open.
+//! The lesson that is being shown, which only an editor's preview or a story's next scene changes
+//! while the page is open.
 
 use std::rc::Rc;
 
@@ -49,6 +50,11 @@ impl Content {
     pub(crate) fn reword(&mut self, lesson: Rc<Lesson>) {
         self.lesson = lesson;
         self.is_preview = true;
+    }
+
+    /// Takes the same story at another scene.
+    pub(crate) fn restage(&mut self, lesson: Rc<Lesson>) {
+        self.lesson = lesson;
     }
 
     pub(crate) fn is_preview(&self) -> bool {

@@ -12,6 +12,8 @@ pub enum Modal {
     Steps,
     /// How to share the run.
     Share,
+    /// Adding the stage to a story.
+    Story,
     /// Saving and restoring a backup.
     Backup,
     /// The list of hot-keys.

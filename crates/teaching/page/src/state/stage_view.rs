@@ -11,6 +11,8 @@ use crate::playback::Playback;
 #[derive(Debug, Default)]
 pub struct StageView {
     has_room: bool,
+    /// Both pictures fit in smaller type, which is used only if the presenter chooses both.
+    can_shrink: bool,
     /// The reader is watching the run rather than reading a step's result.
     is_live: bool,
     /// The view of the step that a playing one leads to.
@@ -37,6 +39,11 @@ impl StageView {
         self.has_room
     }
 
+    /// Whether the reader can choose to see them together.
+    pub fn offers_both(&self) -> bool {
+        self.has_room || self.can_shrink
+    }
+
     /// The view.
     pub fn shown(&self, playback: &Playback) -> Shown {
         self.shown_for(playback.session(), &playback.view(0))
@@ -48,7 +55,7 @@ impl StageView {
         }
         let chosen = self
             .chosen
-            .filter(|shown| self.has_room || *shown != Shown::Both)
+            .filter(|shown| self.offers_both() || *shown != Shown::Both)
             .or((self.leads_with_results && !self.has_room).then_some(Shown::Result));
         chosen.unwrap_or_else(|| {
             // While a step plays, use the next step's view, so that a chart that it shows beside
@@ -92,6 +99,11 @@ impl StageView {
         std::mem::replace(&mut self.has_room, has_room) != has_room
     }
 
+    /// Returns whether the value has changed.
+    pub(crate) fn set_can_shrink(&mut self, can_shrink: bool) -> bool {
+        std::mem::replace(&mut self.can_shrink, can_shrink) != can_shrink
+    }
+
     pub(crate) fn set_live(&mut self, is_live: bool) {
         self.is_live = is_live;
     }
@@ -112,7 +124,7 @@ impl StageView {
         self.chosen = Some(match self.shown(playback) {
             Shown::Both => Shown::Mechanism,
             Shown::Mechanism => Shown::Result,
-            Shown::Result if self.has_room => Shown::Both,
+            Shown::Result if self.offers_both() => Shown::Both,
             Shown::Result => Shown::Mechanism,
         });
     }
@@ -140,6 +152,7 @@ impl StageView {
     pub(crate) fn begin_step(&mut self) {
         *self = Self {
             has_room: self.has_room,
+            can_shrink: self.can_shrink,
             ..Self::default()
         };
     }

@@ -46,9 +46,10 @@ impl LessonState {
     }
 
     /// Opens or closes a dialog. *Plot a sweep* needs the processor and the address bar, so it
-    /// pauses playback, and the address is restored when it closes.
+    /// pauses playback, and the address is restored when it closes. *Add to a story* pauses at the
+    /// moment that it keeps.
     pub(super) fn show_modal(&mut self, modal: Option<Modal>) {
-        if modal == Some(Modal::WhatIf) {
+        if matches!(modal, Some(Modal::WhatIf | Modal::Story)) {
             self.playback.pause();
         } else if self.panels.modal() == Some(Modal::WhatIf) {
             self.emit(Effect::RestoreAddress);

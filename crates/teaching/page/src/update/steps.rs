@@ -87,6 +87,9 @@ impl LessonState {
         self.playback.pause();
         self.clear_stage();
         let step = self.session().current_step();
+        if step.is_some_and(|step| step.scene.is_some() && step.action.play.is_empty()) {
+            return self.jump_to_next_scene();
+        }
         let speed = step.and_then(|step| step.action.speed);
         self.playback
             .set_speed(speed.unwrap_or(self.lesson().speed));
@@ -96,6 +99,17 @@ impl LessonState {
             self.playback.play_until(until);
             self.begin_captions(until);
             self.finish_step_if_done();
+        }
+    }
+
+    fn jump_to_next_scene(&mut self) {
+        let step = self.session().step_index();
+        self.playback.session_without_repaint().finish_step();
+        self.go_to_scene(step + 1);
+        self.walkthrough.jump_from(step);
+        self.begin_step();
+        if !self.lesson().steps[step].options.is_empty() {
+            self.ignore_late_presses();
         }
     }
 
@@ -176,7 +190,9 @@ impl LessonState {
         self.activity.enter(Entry::Step);
         self.editor.collapse();
         let step = step.min(self.lesson().steps.len().saturating_sub(1));
-        self.try_change(|session| session.go_to_step(step));
+        if !self.go_to_scene(step) {
+            self.try_change(|session| session.go_to_step(step));
+        }
         self.announce_step();
     }
 
@@ -188,6 +204,7 @@ impl LessonState {
         self.clear_stage();
         self.stage_view.begin_step();
         self.playback.pause();
+        self.go_to_scene(0);
         self.try_change(Session::begin_again);
         self.save_progress();
     }
@@ -255,6 +272,9 @@ impl LessonState {
             announcement += &format!("The answer was {right}. {} ", plain(&before.feedback));
         }
         if let Some(step) = steps.get(index) {
+            if step.say.is_empty() {
+                announcement += &step.event;
+            }
             announcement += &plain(&step.say);
         }
         self.status.announce(announcement);

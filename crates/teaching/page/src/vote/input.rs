@@ -94,8 +94,9 @@ impl Lecture {
             }
             (Some(index), Moment::SetAside) => count_hands(&mut self.record.polls[index], press),
             (None, Moment::Due) => self.press_before_vote(page, subject, press),
-            // Consume the press, or a goal would queue it and apply it to its next move.
-            (_, Moment::Playing) => is_forward && index.is_some() && subject.is_decision(),
+            // A goal that is still judging the class's choice would queue the press, and apply it
+            // to its next move.
+            (_, Moment::Playing) => is_forward && index.is_some() && page.activity.awaits_choice(),
             (_, Moment::Answered) => match (&subject.source, index) {
                 (Source::Own, Some(index)) => self.press_at_own_result(page, index, press),
                 (Source::Setting(setting), _) => self.press_at_chosen_setting(page, setting, press),

@@ -99,10 +99,6 @@ impl Subject {
         })
     }
 
-    pub(super) fn is_decision(&self) -> bool {
-        matches!(self.source, Source::Decision { .. })
-    }
-
     /// Whether the run follows the choice. Other decisions are quizzes on what the algorithm does.
     pub(super) fn is_steered(&self) -> bool {
         match self.source {

@@ -237,7 +237,10 @@ fn a_wide_stage_keeps_the_system_beside_the_chart_that_grows() {
         let mut tab = Tab::open("#/10-breaker?step=switch");
         let shown = |tab: &Tab| tab.state.stage_view().shown(tab.state.playback());
         assert_eq!(
-            shown(tab.send(Message::Resized { has_room })),
+            shown(tab.send(Message::Resized {
+                has_room,
+                can_shrink: false
+            })),
             Shown::Mechanism
         );
         assert_eq!(shown(start(&mut tab).wait(100)), playing);

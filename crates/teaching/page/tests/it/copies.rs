@@ -86,6 +86,7 @@ fn a_copy_that_skips_the_closing_steps_still_finishes_its_lesson() {
 fn preview(tab: &mut Tab, editor: &Editor, aspect: Aspect) {
     let copy = copy_of(editor.edits());
     let request = PreviewRequest {
+        file: None,
         address: String::new(),
         step: editor.previewed_step().id.clone(),
         aspect,

@@ -33,6 +33,7 @@ mod share;
 mod speech;
 mod step_sliders;
 mod steps;
+mod story;
 mod studio;
 // Some of these helpers are used only by the tests that need the Python engine.
 #[allow(dead_code)]

@@ -264,6 +264,29 @@ fn a_class_votes_among_the_usual_mistakes_and_one_key_draws_a_similar_problem() 
 }
 
 #[test]
+fn after_a_vote_every_way_onward_skips_to_the_answer_before_another_problem_is_drawn() {
+    for press in [Press::Onward, Press::Advance, Press::Reveal, Press::Next] {
+        for has_ballot in [true, false] {
+            let site = Rc::<Site>::default();
+            let (mut tab, problem) = open(&site, WINNER, 1);
+            tab.press("f").rest().press("a").rest();
+            if has_ballot {
+                tab.press("1");
+            }
+            tab.press("Shift+Enter").wait(700);
+            assert_eq!(practice(&tab).main_button(&tab.state), Some("Skip ahead"));
+
+            tab.send(press).wait(100);
+            assert_eq!(tab.session().now(), problem.ends_at(), "{press:?}");
+            assert!(practice(&tab).feedback().is_some(), "{press:?}");
+            assert!(site.requests.borrow().is_empty(), "{press:?}");
+            tab.rest().press("n");
+            assert_eq!(*site.requests.borrow(), [Next::Similar]);
+        }
+    }
+}
+
+#[test]
 fn a_remote_control_shows_the_answer_without_a_vote() {
     let (mut tab, problem) = open(&Rc::default(), WINNER, 1);
     tab.press("f").rest();

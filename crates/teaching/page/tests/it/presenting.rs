@@ -1,7 +1,12 @@
 //! Presenter mode, the remote control, votes and the speaker view.
 
+use faultline_experiments::questions;
+use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
+use faultline_page::playback::HasPlayback as _;
+use faultline_page::state::ViewChoice;
 use faultline_page::{Effect, Message};
+use faultline_view::arrangement::Shown;
 
 use crate::support::{QUESTION, ROUTING, SHARDING, STALE_READ, Tab, assert_says};
 
@@ -87,4 +92,21 @@ fn the_speaker_drives_and_alone_knows_the_answer() {
         tab.state.cue(false).status.unwrap(),
         "You have changed the run",
     );
+}
+
+#[test]
+fn a_playground_shows_both_pictures_in_smaller_type_only_once_that_is_chosen() {
+    let mut tab = Tab::present("#/rate-limit");
+    let shown = |tab: &Tab| tab.state.stage_view().shown(tab.state.playback());
+    let resized = |can_shrink| Message::Resized {
+        has_room: false,
+        can_shrink,
+    };
+    assert_ne!(shown(tab.send(resized(true))), Shown::Both);
+    tab.send(Message::ChooseView(ViewChoice::Show(Shown::Both)));
+    assert_eq!(shown(&tab), Shown::Both);
+
+    let question = &questions("rate-limit")[0];
+    assert_eq!(shown(tab.send(Intent::Ask(question)).rest()), Shown::Both);
+    assert_ne!(shown(tab.send(resized(false))), Shown::Both);
 }

@@ -53,7 +53,10 @@ fn an_image_of_the_stage_has_only_the_cluster_that_is_on_it() {
         let texts = picture.texts().into_iter();
         texts.filter(|text| *text == "Client").count()
     };
-    tab.rest().send(Message::Resized { has_room: true });
+    tab.rest().send(Message::Resized {
+        has_room: true,
+        can_shrink: false,
+    });
     assert_eq!(clusters(&tab, stage(&tab)), 0);
     for shown in [Shown::Both, Shown::Mechanism] {
         tab.send(Message::ChooseView(ViewChoice::Show(shown)));

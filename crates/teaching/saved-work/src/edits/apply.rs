@@ -9,6 +9,7 @@ mod labels;
 mod markup;
 mod questions;
 mod route;
+mod scenes;
 mod steps;
 mod texts;
 
@@ -22,6 +23,7 @@ use crate::edits::field::{Field, Place};
 use crate::edits::file::Edits;
 use crate::edits::original::Original;
 use crate::edits::problem::{Problem, Reporter, Severity};
+pub use scenes::refused_scene;
 pub(crate) use steps::CLOSING;
 use texts::Texts;
 pub(crate) use texts::read_label;
@@ -75,7 +77,12 @@ impl Original {
         self.check_labels(edits, &mut problems);
         let mut lesson = self.lesson.clone();
         let lang = self.reword_lesson(edits, &mut lesson, &mut problems);
-        let (notes, unanswered, main_steps) = steps::apply(self, edits, &mut lesson, &mut problems);
+        let (notes, unanswered, main_steps) = if edits.has_scenes() {
+            let notes = scenes::apply(self, edits, &mut lesson, &mut problems);
+            (notes, Vec::new(), None)
+        } else {
+            steps::apply(self, edits, &mut lesson, &mut problems)
+        };
         let main_questions = lesson.main_part.map(|part| part.questions);
         let main_questions =
             questions::apply(edits, &mut lesson.questions, main_questions, &mut problems);

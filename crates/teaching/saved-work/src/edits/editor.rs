@@ -3,6 +3,7 @@
 
 mod labels;
 mod outline;
+mod scenes;
 mod structure;
 
 use faultline_lesson::{MAX_OPTIONS, plain, sentences};

@@ -1,4 +1,5 @@
-//! The edits and their file. These types are the layout of format 9, which must never change.
+//! The edits and their file. These types are the layout of formats 9 and 12, which must never
+//! change. Format 12 is a story whose steps each have a scene.
 
 use std::collections::BTreeMap;
 
@@ -10,8 +11,12 @@ use toml::de::{DeTable, DeValue};
 
 use crate::edits::field::{Field, MAX_ADDED, Place};
 use crate::edits::moment::Moment;
+use crate::edits::scene::{STORY, StoredScene};
 
-pub(crate) const FORMAT: u64 = 9;
+const FORMAT: u64 = 9;
+pub(crate) const STORY_FORMAT: u64 = 12;
+/// A story holds whole runs, designs and programs, so its file may be larger than a copy's.
+const MAX_STORY_BYTES: usize = 1 << 20;
 /// The suffix of these files' names.
 pub const SUFFIX: &str = ".edits.toml";
 /// The most entries in a file. This exceeds any lesson's steps, questions and challenges, including
@@ -23,14 +28,17 @@ const MAX_ITEMS: usize = 400;
 
 const HEADER: &str = "# Changes to a Faultline lesson. To go on editing, drop this file on the page.\n\
     # To publish it, put it in the folder `edits` beside your course.toml.\n\n";
-const STORY_HEADER: &str = "# A Faultline story. To go on editing, drop this file on the page.\n\n";
+const ONE_SYSTEM_HEADER: &str =
+    "# A Faultline story. To go on editing, drop this file on the page.\n\n";
+const STORY_HEADER: &str = "# A Faultline story. To present or edit it, drop this file on the page.\n\
+    # To publish it, put it in the folder `edits` beside your course.toml.\n\n";
 
 /// Changes to one lesson. While they are being written, any text may be empty or too long.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Edits {
-    format: u64,
-    /// The lesson's slug, or a playground's name.
+    pub(crate) format: u64,
+    /// The lesson's slug, a playground's name, or [`STORY`].
     pub lesson: String,
     /// Set if none of the lesson's own steps are kept.
     pub story: Option<StoryOf>,
@@ -50,10 +58,12 @@ pub struct Edits {
 }
 
 /// The system on which a story runs.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoryOf {
-    /// The system's name, with which it opens on a site that lacks the lesson.
+    /// The system's name, with which it opens on a site that lacks the lesson. It is empty in
+    /// format 12, where each step names its own.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub system: String,
 }
 
@@ -70,6 +80,7 @@ pub struct Entry {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) skip: bool,
     /// A hash of the original's text when this was written, which shows a later change to it.
+    /// In a story, the original is the narration that the page made from the step's run.
     pub(crate) original: Option<String>,
     pub(crate) title: Option<String>,
     pub(crate) subtitle: Option<String>,
@@ -96,6 +107,8 @@ pub struct Entry {
     /// The run that an added step shows; none for the moment at which the next original step
     /// begins.
     pub(crate) run: Option<Moment>,
+    /// In format 12, the system of that run and what it is compared with.
+    pub(crate) scene: Option<StoredScene>,
     /// The texts of its goal, test suite or incident, by the words that they replace.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) labels: BTreeMap<String, String>,
@@ -140,13 +153,24 @@ impl Edits {
 
     /// The file's name.
     pub fn file_name(&self) -> String {
+        if self.has_scenes() {
+            let title = self.title().unwrap_or_default().to_ascii_lowercase();
+            let words = title.split(|letter: char| !letter.is_ascii_alphanumeric());
+            let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+            let name = Some(words.join("-")).filter(|name| is_id(name));
+            return format!("{}{SUFFIX}", name.as_deref().unwrap_or(STORY));
+        }
         let kind = if self.story.is_some() { "-story" } else { "" };
         format!("{}{kind}{SUFFIX}", self.lesson)
     }
 
     /// The file. Reading it and writing it again gives the same bytes.
     pub fn to_text(&self) -> String {
-        let header = self.story.as_ref().map_or(HEADER, |_| STORY_HEADER);
+        let header = match self.story {
+            Some(_) if self.has_scenes() => STORY_HEADER,
+            Some(_) => ONE_SYSTEM_HEADER,
+            None => HEADER,
+        };
         header.to_owned() + &self.to_toml()
     }
 
@@ -160,13 +184,19 @@ impl Edits {
     /// # Errors
     /// It is too large, is of another format, or does not have this one's layout.
     pub fn from_text(text: &str) -> Result<Self, FileError> {
-        if text.len() > MAX_FILE_BYTES {
-            let size = text.len();
-            let message =
-                format!("the file has {size} bytes; at most {MAX_FILE_BYTES} are allowed");
-            return Err(source(text).diagnostic(0..0, message).into());
+        let size = text.len();
+        let edits = (size <= MAX_STORY_BYTES).then(|| Self::from_draft(text));
+        match edits {
+            Some(Ok(edits)) if edits.has_scenes() => Ok(edits),
+            Some(edits) if size <= MAX_FILE_BYTES => edits,
+            _ => {
+                let message = format!(
+                    "the file has {size} bytes; at most {MAX_FILE_BYTES} are allowed, or \
+                     {MAX_STORY_BYTES} in a valid story"
+                );
+                Err(source(text).diagnostic(0..0, message).into())
+            }
         }
-        Self::from_draft(text)
     }
 
     /// Like [`Self::from_text`] without the size limit, because a draft is never refused.
@@ -181,14 +211,14 @@ impl Edits {
         let text = &text.replace("\r\n", "\n");
         let to_file_error = |error| FileError::from(source(text).toml_error(&error));
         let message = match toml::from_str::<Head>(text).map_err(to_file_error)?.format {
-            Some(FORMAT) => {
+            Some(FORMAT | STORY_FORMAT) => {
                 let edits: Self = toml::from_str(text).map_err(to_file_error)?;
                 edits.check_layout(text)?;
                 return Ok(edits);
             }
             Some(version) if version > FORMAT => format!(
-                "this is format {version}, from a newer Faultline; this one reads format {FORMAT}, \
-                 so update it or reload the page"
+                "this is format {version}, from a newer Faultline; this one reads formats {FORMAT} \
+                 and {STORY_FORMAT}, so update it or reload the page"
             ),
             _ => format!("a file of edits begins with `format = {FORMAT}`, and this one does not"),
         };
@@ -199,6 +229,15 @@ impl Edits {
         let at_top = |message: String| Err(source(text).diagnostic(0..0, message).into());
         if !is_id(&self.lesson) {
             return at_top("`lesson` must be a lesson's name, such as 06-quorums".to_owned());
+        }
+        let system = self.story.as_ref().map(|story| story.system.as_str());
+        if self.has_scenes() && (self.lesson != STORY || system != Some("")) {
+            return at_top(format!(
+                "a story needs `lesson = \"{STORY}\"` and an empty table `[story]`"
+            ));
+        }
+        if !self.has_scenes() && system == Some("") {
+            return at_top("`[story]` needs a `system`".to_owned());
         }
         if self.entries().count() > MAX_ENTRIES {
             return at_top(format!("at most {MAX_ENTRIES} entries are allowed"));
@@ -213,7 +252,14 @@ impl Edits {
             let repeated = seen
                 .contains(&place)
                 .then(|| ("id", "appears twice".to_owned()));
-            if let Some((key, problem)) = repeated.or_else(|| entry.misplaced_key(&place)) {
+            let needs_scene = self.has_scenes() && matches!(place, Place::Step(_));
+            let scene = (needs_scene != entry.scene.is_some()).then(|| {
+                let rule =
+                    format!("belongs in every step of format {STORY_FORMAT}, and nowhere else");
+                ("scene", rule)
+            });
+            if let Some((key, problem)) = repeated.or(scene).or_else(|| entry.misplaced_key(&place))
+            {
                 return Err(locate(text, &place, key, &format!("`{key}` {problem}")));
             }
             seen.push(place);
@@ -287,6 +333,7 @@ impl Entry {
             ("view", self.view.is_some(), is_added_step),
             ("follow", self.follow.is_some(), is_added_step),
             ("run", self.run.is_some(), is_added_step),
+            ("scene", self.scene.is_some(), is_added_step),
         ];
         let texts = Field::ALL.map(|field| {
             let is_allowed = place.fields().contains(&field);
@@ -305,7 +352,7 @@ impl Entry {
     }
 }
 
-fn is_id(text: &str) -> bool {
+pub(crate) fn is_id(text: &str) -> bool {
     (1..=MAX_NAME_BYTES).contains(&text.len()) && is_name(text)
 }
 

@@ -1,4 +1,4 @@
-//! The run that an added step shows. These types are part of format 9, which must never change.
+//! The run that an added step shows. These types are part of formats 9 and 12, which must never change.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 #[serde(deny_unknown_fields)]
 pub struct Moment {
     seed: u64,
-    at: String,
+    pub(crate) at: String,
     /// None for the program that the lesson runs at that point, which a site may have withheld.
     pub(crate) program: Option<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -45,6 +45,12 @@ struct StoredCommand {
 }
 
 impl Moment {
+    /// Whether the two differ at most in their cursors.
+    pub fn is_same_run(&self, other: &Self) -> bool {
+        let at = other.at.clone();
+        Self { at, ..self.clone() } == *other
+    }
+
     /// Stores a run. Its program is left out if it equals `default_program`.
     pub(crate) fn of(run: &Run, default_program: &str) -> Self {
         let time = |nanos| Time::from_nanos(nanos).to_string();
@@ -114,7 +120,7 @@ impl Moment {
     }
 }
 
-fn nanos(text: &str) -> Result<u64, String> {
+pub(crate) fn nanos(text: &str) -> Result<u64, String> {
     let time: Time = text.parse().map_err(|why| format!("{text:?}: {why}"))?;
     if time > MAX_END {
         return Err(format!("{time} is too late; the limit is {MAX_END}"));

@@ -7,6 +7,7 @@ use faultline_lesson::goals::Goal;
 use faultline_lesson::outline::GoalOutline;
 use faultline_lesson::question::Question;
 use faultline_lesson::{Block, Inline, Lesson, plain};
+use faultline_run::Run;
 use faultline_sim::Fingerprint;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::capitalised;
@@ -14,12 +15,15 @@ use faultline_systems::text::capitalised;
 use crate::edits::field::{Field, Place};
 use crate::edits::labels::{Label, Rewording};
 use crate::edits::markdown;
+use crate::edits::scene::{IDLE_SYSTEM, STORY};
 
 /// A lesson as it was before any edits.
 #[derive(Clone)]
 pub struct Original {
     pub(crate) lesson: Lesson,
     pub(crate) system: &'static SystemInfo,
+    /// The systems that a story's scenes may show.
+    pub(crate) systems: Vec<&'static SystemInfo>,
     /// The lessons that a text may link to.
     pub(crate) slugs: Vec<String>,
     /// The link to each of the lesson's terms, by the words that name it, in lower case.
@@ -51,14 +55,42 @@ impl Original {
         Self {
             lesson,
             system,
+            systems: Vec::new(),
             slugs,
             terms,
         }
     }
 
+    /// The empty lesson to which a story is applied, given those of [its
+    /// systems](crate::edits::Edits::systems) that exist. None if the one that every story needs is
+    /// missing.
+    pub fn of_stories(systems: Vec<&'static SystemInfo>, slugs: Vec<String>) -> Option<Self> {
+        let idle = *systems.iter().find(|system| system.name == IDLE_SYSTEM)?;
+        let run = Run {
+            lesson: STORY.to_owned(),
+            ..Run::of_system(idle.name, 1)
+        };
+        let lesson = Lesson::standalone(&run, idle);
+        Some(Self {
+            systems,
+            ..Self::new(lesson, idle, slugs).for_story()
+        })
+    }
+
+    /// The system of this name, if a story's scenes may show it.
+    pub fn system_named(&self, name: &str) -> Option<&'static SystemInfo> {
+        let mut systems = self.systems.iter().copied();
+        systems.find(|system| system.name == name)
+    }
+
     /// The lesson itself.
     pub fn lesson(&self) -> &Lesson {
         &self.lesson
+    }
+
+    /// The lesson's system.
+    pub fn system(&self) -> &'static SystemInfo {
+        self.system
     }
 
     /// The link to the term that some emphasised words name.

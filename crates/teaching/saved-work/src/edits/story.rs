@@ -14,9 +14,33 @@ use crate::edits::file::{Edits, Entry, StoryOf};
 use crate::edits::markdown::{blocks, escaped, inlines, paragraph};
 use crate::edits::moment::Moment;
 use crate::edits::original::Original;
+use crate::edits::scene::StoredScene;
 
 impl Original {
-    /// A story on this lesson or playground that has no steps yet.
+    /// A story on this lesson as one whose steps have scenes, so that it can take other systems.
+    pub fn with_scenes(&self, story: &Edits) -> Edits {
+        let lesson = self.apply(story).lesson;
+        let with_scene = |entry: &Entry| {
+            let index = lesson.steps.iter().position(|step| step.id == entry.id)?;
+            Some(Entry {
+                run: Some(Moment::of(&lesson.moment(index), self.system.source())),
+                scene: Some(StoredScene {
+                    system: self.system.name.to_owned(),
+                    stacked: lesson.stacked,
+                    ..StoredScene::default()
+                }),
+                ..entry.clone()
+            })
+        };
+        Edits {
+            about: story.about.clone(),
+            steps: story.steps.iter().filter_map(with_scene).collect(),
+            questions: story.questions.clone(),
+            ..Edits::story("")
+        }
+    }
+
+    /// A story of format 9 on this lesson or playground that has no steps yet.
     pub fn new_story(&self) -> Edits {
         let mut edits = Edits::of(&self.lesson.slug);
         edits.story = Some(StoryOf {
@@ -148,7 +172,14 @@ impl Edited {
     /// folder.
     pub fn left_out_of_folder(&self) -> Vec<&'static str> {
         let has_parts = |step: &Step| plain(&step.say).contains(PART_BREAK);
+        let mut scenes = self.lesson.steps.iter().flat_map(|step| &step.scene);
+        let has_slider = |step: &Step| step.slider.is_some();
         let parts = [
+            (
+                scenes.any(|scene| scene.result.is_some()),
+                "the comparisons",
+            ),
+            (self.lesson.steps.iter().any(has_slider), "the sliders"),
             (!self.lang.is_empty(), "the story's language"),
             (!self.lesson.questions.is_empty(), "the closing questions"),
             (
@@ -158,6 +189,12 @@ impl Edited {
         ];
         let present = parts.into_iter().filter(|(is_present, _)| *is_present);
         present.map(|(_, words)| words).collect()
+    }
+
+    /// Whether all its steps are runs of one system, as a lesson folder needs.
+    pub fn fits_folder(&self) -> bool {
+        let mut scenes = self.lesson.steps.iter().flat_map(|step| &step.scene);
+        scenes.all(|scene| scene.cover.is_none() && scene.run.system == self.lesson.opening.system)
     }
 
     /// The narration, questions and runs as a `Story` in the earlier form, which can become a

@@ -3,6 +3,7 @@
 mod editor;
 mod labels;
 mod publishing;
+mod scenes;
 mod steps;
 mod stored;
 mod story_folder;

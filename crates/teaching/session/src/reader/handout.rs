@@ -1,7 +1,7 @@
 //! A lesson on paper, as HTML that `static/page/handout.css` lays out.
 
 use faultline_lesson::direction::isolated;
-use faultline_lesson::goals::{Goal, Kind};
+use faultline_lesson::goals::Goal;
 use faultline_lesson::question::Question;
 use faultline_lesson::sentences::plain_question;
 use faultline_lesson::{Block, Lesson, Step};
@@ -30,14 +30,11 @@ const MAX_PROGRAM_LINES: usize = 10;
 /// The worksheet for a class: a session's stage, the lesson's address on a site, and the questions
 /// with room for answers. `goals` has the ids of the steps that set goals.
 pub fn worksheet(lesson: &Lesson, session: &Session, site: &str, goals: &[String]) -> String {
-    let picture = html::stage(session, PICTURE_SIZE) + &legend(session);
+    let picture = picture(session);
     pages(lesson, &escaped(&caption(lesson, site)), &picture, goals)
 }
 
 /// [`worksheet`] for an edited lesson, with the `link` to it if it is a copy.
-///
-/// An instructor may ask about anything that the first step does not show, so the picture must not
-/// show more than that step. It is omitted unless the session is at the first step.
 pub fn edited_worksheet(
     lesson: &Lesson,
     session: &Session,
@@ -56,16 +53,21 @@ pub fn edited_worksheet(
         }
         None => escaped(&caption(lesson, site)),
     };
+    pages(lesson, &caption, &picture(session), goals)
+}
+
+/// The picture of the lesson's first step, as a narrow screen shows it. Any other could give an
+/// answer away, so there is none for a session at a later step.
+fn picture(session: &Session) -> String {
     let shown = session.staging().shown(false, false);
-    let picture = if session.step_index() > 0 {
+    if session.step_index() > 0 {
         String::new()
     } else if shown == Shown::Result && session.view(0).has_results() {
         html::stage(session, PICTURE_SIZE) + &legend(session)
     } else {
         let size = Size::new(PICTURE_SIZE.width, PICTURE_SIZE.height * 0.8);
         html::mechanism(session, session.followed_pane(), size)
-    };
-    pages(lesson, &caption, &picture, goals)
+    }
 }
 
 /// A worksheet with a caption and a picture, both in HTML.
@@ -182,7 +184,8 @@ fn caption(lesson: &Lesson, site: &str) -> String {
 }
 
 /// The answer key for the instructor: each step with its answer and the reasons, the solution, and
-/// the notes. It includes the hints and a solution for each of these goals.
+/// the notes. It includes the hints and the solution of each of these goals, whose scripts the
+/// caller has replaced with words.
 pub fn key(lesson: &Lesson, goals: &[Goal]) -> String {
     let mut parts = vec![element(
         "h1",
@@ -270,19 +273,8 @@ fn solution(goal: &Goal) -> String {
         .hints
         .iter()
         .map(|hint| element("p", &format!("Hint: {}", isolated_html(hint))));
-    let script = goal.solution.join("; ");
-    let moves = match script
-        .strip_prefix("design ")
-        .filter(|_| goal.kind() == Kind::Design)
-    {
-        Some(file) => {
-            element("p class=right", "A solution:") + &blocks(&[Block::Code(file.to_owned())])
-        }
-        None => element(
-            "p class=right",
-            &format!("A solution: {}", escaped(&script)),
-        ),
-    };
+    let moves = format!("A solution: {}", escaped(&goal.solution.join("; ")));
+    let moves = element("p class=right", &moves);
     let moves = (!goal.solution.is_empty()).then_some(moves);
     hints.chain(moves).collect()
 }
@@ -306,14 +298,17 @@ fn legend(session: &Session) -> String {
     )
 }
 
+/// A step's number with its own heading, or else with its kind of task.
 fn heading(lesson: &Lesson, index: usize, with_event: bool) -> String {
-    let number = index + 1;
-    let event = &lesson.steps[index].event;
-    if with_event && *event != lesson.title {
-        element("h2", &format!("Step {number}. {}", isolated_html(event)))
+    let step = &lesson.steps[index];
+    let title = if with_event {
+        isolated_html(&step.event)
+    } else if step.by_code {
+        "Write a program.".to_owned()
     } else {
-        element("h2", &format!("Step {number}."))
-    }
+        "Make a prediction.".to_owned()
+    };
+    element("h2", &format!("Step {}. {title}", index + 1))
 }
 
 /// An author's text as HTML, isolated so that its direction cannot reorder the fixed words or the

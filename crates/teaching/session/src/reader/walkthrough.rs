@@ -162,6 +162,13 @@ impl Walkthrough {
         self.went_back = true;
     }
 
+    /// Records that the step at an index has led to the next without playing.
+    pub fn jump_from(&mut self, step: usize) {
+        self.stop();
+        self.played = Some(step);
+        self.went_back = false;
+    }
+
     /// Forgets all answers and hands.
     pub fn begin_again(&mut self) {
         *self = Self {

@@ -8,6 +8,7 @@
 //! `sweep=3.…` opens a chart over the lesson or playground. After a run, `test=3.…` says which test
 //! it failed. `&embed&text` adds the step's text to the stage, and `#/?path=term` chooses a path.
 //! `story=9.…` is an edited copy of the lesson, and `#/05-sharding?edit` the editor of such copies.
+//! `#/story?story=12.…` is a story of any systems.
 //! `#/hash?hashes=8.…` is the hash playground, which reads that code itself.
 //! So does `#/practice` with its `problem=` and `topic=`.
 //! After a run, `end=…&question&before=3.…` is [its comparison](SavedComparison).
@@ -25,8 +26,8 @@ use faultline_run::{
 use crate::sharing::menu;
 use crate::sharing::story::Story;
 
-/// The prefix of an edited copy's code in a link. `faultline_saved_work::edits` reads that code.
-const EDITS_VERSION: &str = "9.";
+/// The prefixes of the codes of edited copies and stories, which `faultline_saved_work::edits` reads.
+const EDITS_PREFIXES: [&str; 4] = ["9.", "12.", "saved.", "course."];
 
 /// Where in the product an address leads.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
@@ -146,7 +147,7 @@ impl Address {
         match self {
             Address::Lesson { story, .. } => story
                 .as_deref()
-                .filter(|code| code.starts_with(EDITS_VERSION)),
+                .filter(|code| EDITS_PREFIXES.iter().any(|start| code.starts_with(start))),
             _ => None,
         }
     }

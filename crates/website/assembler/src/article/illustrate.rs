@@ -2,10 +2,10 @@
 
 use std::error::Error;
 
+use faultline_compiler::play_solution;
 use faultline_compiler::screens::views;
-use faultline_compiler::solution_in_words;
 use faultline_experiments::sweeps::Curves;
-use faultline_lesson::goals::{Board, Goal, Kind, Subject};
+use faultline_lesson::goals::{Goal, Kind};
 use faultline_lesson::parser::article_file::Shows;
 use faultline_lesson::{Course, Lesson};
 use faultline_run::{Engine, Run};
@@ -13,7 +13,6 @@ use faultline_session::Session;
 use faultline_session::attempts::Headless;
 use faultline_session::reader::figure::{Figure, Width, shapes};
 use faultline_sim::{Span, Time};
-use faultline_systems::text::listed;
 use faultline_view::View;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
@@ -109,17 +108,13 @@ impl Illustrator<'_> {
         if *self.solutions != Solutions::Shown {
             return Ok(());
         }
-        let mut moves = Vec::new();
-        let board = attempt.finish(&goal.solution, &mut |now| moves.extend(next_move(now)))?;
+        let (board, moves) = play_solution(&mut attempt)?;
         let verdict = board.verdict.as_ref().filter(|verdict| verdict.is_won);
         let verdict = verdict.ok_or("its solution does not win")?;
         task.outcome = self.wording.words(&verdict.reason);
         if has_moves {
             if task.solution.is_none() {
-                task.moves = match goal.kind() {
-                    Kind::Design => solution_in_words(goal),
-                    _ => describe_solution(&moves, &board),
-                };
+                task.moves = moves;
             }
             self.played = Some((goal.clone(), attempt.session().edits()));
         }
@@ -292,38 +287,4 @@ fn drawings(figure: &Figure, views: &[View]) -> [(String, Size); 2] {
         let (list, size) = figure.paint(views, width, true);
         (shapes(&list), size)
     })
-}
-
-/// The move that a solution makes next on a node, a message or the system, and its time, in words.
-fn next_move(attempt: &Headless) -> Option<(String, String)> {
-    let session = attempt.session();
-    let play = attempt.play();
-    let board = attempt.board();
-    let command = play
-        .next_move()
-        .filter(|_| play.goal().kind() == Kind::Break)?;
-    let description = match play.next_offer(session, &board) {
-        None => command.to_owned(),
-        Some(offer) if offer.subject == Subject::System => offer.label.clone(),
-        Some(offer) => format!(
-            "{}: {}",
-            offer.subject.title(&session.view(0).cluster),
-            offer.label
-        ),
-    };
-    let at = faultline_view::chart::number(session.now().as_secs_f64());
-    Some((description, format!("{at} s")))
-}
-
-/// Describes a solution's moves and settings. A repeated move is listed once, with all its times.
-fn describe_solution(moves: &[(String, String)], board: &Board) -> Vec<String> {
-    let moves = moves
-        .chunk_by(|previous, next| previous.0 == next.0)
-        .map(|same| {
-            let times = listed(same.iter().map(|(_, at)| at), "and");
-            format!("{} (at {times})", same[0].0)
-        });
-    let dials = board.dials.iter();
-    let settings = dials.map(|dial| format!("{}: {}", dial.label, dial.stops[dial.chosen].label));
-    moves.chain(settings).collect()
 }

@@ -60,11 +60,7 @@ pub fn answer_elsewhere(
     let mut lessons = original.lessons.iter();
     lessons.find_map(|lesson| {
         let slug = secret.get(&lesson.slug)?;
-        let withheld = &course.lesson(slug)?.withheld;
-        let goals = lesson.goals.iter();
-        let published = goals.filter(|goal| !withheld.contains(&goal.id));
-        let briefs: Vec<_> = published.flat_map(Brief::of).collect();
-        let briefs = (!briefs.is_empty()).then_some(Briefs(briefs))?;
+        let briefs = Briefs::published(course, lesson)?;
         let shows_answer = |other: &&Lesson| {
             let moments = (0..other.steps.len()).map(|step| other.moment(step));
             let goals = other.goals.iter();
@@ -81,12 +77,21 @@ pub fn answer_elsewhere(
 }
 
 /// A lesson's briefs in order, of which there is at least one.
-struct Briefs(Vec<Brief>);
+pub(super) struct Briefs(Vec<Brief>);
 
 impl Briefs {
+    /// The briefs of an unedited lesson that a course has not withheld, if there are any.
+    pub fn published(course: &Course, lesson: &Lesson) -> Option<Self> {
+        let withheld = &course.lesson(&lesson.slug)?.withheld;
+        let goals = lesson.goals.iter();
+        let published = goals.filter(|goal| !withheld.contains(&goal.id));
+        let briefs: Vec<_> = published.flat_map(Brief::of).collect();
+        (!briefs.is_empty()).then_some(Self(briefs))
+    }
+
     /// Whether a run contains a winning design. The first brief's starter does not count, since
     /// nothing could be published without it.
-    fn are_answered_in(&self, run: &Run) -> bool {
+    pub fn are_answered_in(&self, run: &Run) -> bool {
         let mut winners = self.0.iter().flat_map(|brief| brief.winners_in(run));
         winners.any(|design| design != *self.0[0].starter())
     }

@@ -157,6 +157,28 @@ fn only_what_has_changed_is_made_again() {
     assert!(repaired[tape] == first[tape] && new_recordings == 1);
 }
 
+#[test]
+fn solutions_are_put_into_words_with_the_engine_unless_they_are_withheld() {
+    const FILE: &str = "course/45-leases.solutions.bin";
+    let mut selection = Selection::new(faultline_lesson::parser::Files::new(), built_in());
+    selection.keep_only(&["45-leases".to_owned()]).unwrap();
+    let compiled = selection.compile().unwrap();
+    let cache = &Cache::new(&FileSystem, None);
+    let maker = Maker {
+        engine: &CountingEngine::default(),
+        cache,
+    };
+    let make = |assembly: Assembly| assembly.make(FILE, maker).unwrap();
+
+    let file = make(Assembly::new(&selection, &compiled, None)).unwrap();
+    let solutions: Vec<(String, Vec<String>)> = postcard::from_bytes(&file).unwrap();
+    assert_eq!(solutions.len(), compiled.course.lessons[0].goals.len());
+    let first_move = &solutions[0].1[0];
+    assert!(first_move.starts_with("Node A: Pause (at "), "{first_move}");
+    let withheld = Assembly::without_solutions(&selection, &compiled, None, &engine(), cache);
+    assert_eq!(make(withheld), None);
+}
+
 /// The number of things that a cache holds.
 fn entries(cache: &Path) -> usize {
     let versions = fs::read_dir(cache).into_iter().flatten().flatten();

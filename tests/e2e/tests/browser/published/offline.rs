@@ -8,10 +8,10 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, SAVES_DATA, Visit, visit};
 use serde_json::json;
 
-use crate::browser::code;
 use crate::browser::support::course;
 use crate::browser::support::lesson::{self, SHARDING};
 use crate::browser::support::site::SiteCopy;
+use crate::browser::{code, story};
 
 /// A visit to a copy of the site that may store itself for offline use.
 fn offline_visit(site: &SiteCopy) -> Visit {
@@ -103,6 +103,25 @@ async fn a_lesson_that_was_opened_can_be_finished_without_a_network() -> Result<
         page.open("#/09-bully").await?;
         page.wait_for_text("#why", "did not load").await?;
         page.console().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_story_that_was_opened_can_be_presented_after_a_reload_without_a_network() -> Result<()> {
+    let site = SiteCopy::new("offline-story")?;
+    let at_story = Visit {
+        at_start: false,
+        ..offline_visit(&site)
+    };
+    visit("offline-story", at_story, async |page| {
+        lesson::open(page, story::READY_MADE).await?;
+        until_kept(page).await?;
+        go_offline(page, &site).await?;
+        page.client.refresh().await?;
+        lesson::until_shown(page).await?;
+        story::present_to_the_end(page).await?;
+        page.assert_clean().await
     })
     .await
 }

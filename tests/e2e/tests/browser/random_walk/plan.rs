@@ -29,7 +29,7 @@ const STAGE_READY: &str = "#app:not(:has([aria-busy])) #stages";
 /// The other pages: name, address, an element that shows that it is ready, and whether it has a
 /// presenter mode. The node tester is given a module first.
 #[rustfmt::skip]
-const TOOLS: [(&str, &str, &str, bool); 15] = [
+const TOOLS: [(&str, &str, &str, bool); 17] = [
     ("home", "#/", "#find", false),
     ("practice", "#/practice", ".link-card", false),
     ("problem", "#/practice?problem=09-bully.winner.1", "#question", true),
@@ -43,6 +43,8 @@ const TOOLS: [(&str, &str, &str, bool); 15] = [
     (TESTER, "#/test", "#test-choose", false),
     (TESTED_RUN, "#/test", "#test-choose", true),
     ("editor", "#/09-bully?edit", "#edit-heading", false),
+    ("story", "#/story?story=course.production", STAGE_READY, true),
+    ("story-editor", "#/story?story=course.production&edit", "#edit-heading", false),
     ("embed", "#/09-bully?embed&text", STAGE_READY, false),
     ("article", "read/03-balancing/", "figure", false),
 ];

@@ -1,10 +1,10 @@
 //! Which lessons a test walks through.
 
 use std::collections::BTreeSet;
-use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
+use std::{env, fs, io};
 
 use faultline_compiler::compile;
 use faultline_compiler::course_files::read_folder;
@@ -21,6 +21,12 @@ pub fn checkout() -> PathBuf {
         .nth(2)
         .unwrap()
         .to_owned()
+}
+
+/// A link to a story that an earlier release made.
+pub fn story_link() -> io::Result<String> {
+    let link = fs::read_to_string(checkout().join("tests/compat/1386b63/story-link.txt"))?;
+    Ok(link.trim().to_owned())
 }
 
 fn address(lesson: &Lesson) -> String {

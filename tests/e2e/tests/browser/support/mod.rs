@@ -8,6 +8,7 @@ pub mod goal;
 pub mod keyboard;
 pub mod layout;
 pub mod lesson;
+pub mod overprint;
 pub mod pixels;
 pub mod route;
 pub mod run;

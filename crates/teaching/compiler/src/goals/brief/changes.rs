@@ -5,8 +5,8 @@ use faultline_session::attempts::briefs::Brief;
 use faultline_studio::design::{Design, Item};
 use faultline_systems::{ParamKind, ParamSpec, Value};
 
-/// A goal's solution for a person to read. For a brief, that is the changes to its starter.
-pub fn solution_in_words(goal: &Goal) -> Vec<String> {
+/// A brief's solution, as the changes to its starter.
+pub(in crate::goals) fn solution_as_changes(goal: &Goal) -> Vec<String> {
     let Ok(brief) = Brief::of(goal) else {
         return goal.solution.clone();
     };

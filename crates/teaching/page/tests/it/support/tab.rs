@@ -21,10 +21,12 @@ use faultline_page::narration::{MainButton, Narration, Preface, Text};
 use faultline_page::opening::{Opening, first_run};
 use faultline_page::playback::{HasPlayback as _, Tick};
 use faultline_page::vote::Lecture;
-use faultline_page::{Control, Effect, Environment, LessonState, Message, Notice, Timer, clock};
+use faultline_page::{
+    Control, Effect, Environment, LessonState, Message, Notice, Timer, clock, story,
+};
 use faultline_run::SavedRun;
 use faultline_saved_work::bookmarks;
-use faultline_saved_work::edits::{Edits, Original};
+use faultline_saved_work::edits::{Edits, Original, STORY};
 use faultline_session::sharing::Address;
 use faultline_session::{Session, playground};
 use faultline_view::Selection;
@@ -66,6 +68,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
     let system = |name: &str| *systems.iter().find(|system| system.name == name).unwrap();
     let mut lesson = match COURSE.lesson(slug) {
         Some(lesson) => as_shown(&FILES, lesson),
+        None if slug == STORY => Lesson::default(),
         None => {
             let run = address.run().unwrap();
             let run = run.unwrap_or_else(|| playground::opening(system(slug)));
@@ -73,7 +76,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
         }
     };
     if let Some(edits) = Edits::in_address(&address).unwrap() {
-        lesson = copy_of(&edits).lesson;
+        lesson = story::at_address(&copy_of(&edits).lesson, &address, text);
     }
     let LinkContents {
         story,
@@ -116,6 +119,9 @@ pub fn opening(text: &str, device: &Device) -> Opening {
 
 /// The original that a lesson's edits are applied to.
 pub fn original(slug: &str) -> Original {
+    if slug == STORY {
+        return Original::of_stories(COURSE.systems(), Vec::new()).unwrap();
+    }
     let lesson = as_shown(&FILES, COURSE.lesson(slug).unwrap());
     let system = faultline_systems::find(&lesson.opening.system).unwrap();
     Original::new(lesson, system, Vec::new())
@@ -168,6 +174,7 @@ impl Tab {
             has_letter_keys: true,
             summarise: Some(faultline_experiments::summarise),
             find_question: Some(faultline_experiments::find_question),
+            enter_scene: Some(story::enter_scene),
             reduces_motion,
             progress: Rc::new(device.progress.borrow().clone()),
             ..Environment::default()

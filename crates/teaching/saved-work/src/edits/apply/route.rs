@@ -94,7 +94,7 @@ impl Route<'_> {
     }
 
     /// Whether the destination is a later moment of the same run, with all of its commands so far.
-    fn leads_to_destination(&self, start: &Run) -> bool {
+    pub fn leads_to_destination(&self, start: &Run) -> bool {
         let [start, to] = [start, self.to].map(|run| run.with_fewest_params(self.system));
         let commands = |run: &Run, is_selected: &dyn Fn(u64) -> bool| -> Vec<_> {
             let selected = run

@@ -1,6 +1,7 @@
 //! The editor's outline: one row for each part of the lesson that has a form.
 
 use faultline_lesson::Step;
+use faultline_lesson::scene::Cover;
 
 use super::Editor;
 use crate::edits::apply::CLOSING;
@@ -16,6 +17,8 @@ pub struct Row {
     pub number: Option<usize>,
     /// Its heading, title or question.
     pub title: String,
+    /// In a story, the title of the step's system.
+    pub system: Option<&'static str>,
     /// Whether it has been changed or added.
     pub is_changed: bool,
     /// Whether students do not get it.
@@ -102,7 +105,12 @@ impl Editor {
         Row {
             number: index.map(|index| index + 1),
             title,
-            is_changed: entry.is_some(),
+            system: self.scene_at(&place).and_then(|scene| match scene.cover {
+                Some(Cover::Hashes(_)) => Some("Hash playground"),
+                Some(Cover::Blank(_)) => None,
+                None => Some(scene.system.0.title),
+            }),
+            is_changed: entry.is_some() && !self.edits.has_scenes(),
             is_left_out: index.is_none() && entry.is_some_and(|entry| entry.skip),
             goes_deeper: index.is_some() && index == lesson.main_part.map(|part| part.steps),
             is_orphan,

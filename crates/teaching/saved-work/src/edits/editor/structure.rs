@@ -1,12 +1,11 @@
 //! Adding steps and closing questions, and moving added steps.
 
 use faultline_run::Run;
-use faultline_sim::Fingerprint;
 use faultline_view::arrangement::Shown;
 use serde::{Deserialize, Serialize};
 
 use super::Editor;
-use crate::edits::field::{MAX_ADDED, Place};
+use crate::edits::field::Place;
 use crate::edits::file::Entry;
 use crate::edits::moment::Moment;
 
@@ -21,21 +20,22 @@ pub struct Capture {
     pub view: Shown,
     /// The id of the pane whose mechanism is shown; empty if there is only one.
     pub follow: String,
+    /// The same stage as a story's step; none if it shows nothing.
+    pub step: Option<Entry>,
 }
 
 impl Editor {
     /// Whether there is room for another step or question.
     pub fn can_add(&self) -> bool {
-        self.edits
-            .entries()
-            .filter(|(_, entry)| entry.added)
-            .count()
-            < MAX_ADDED
+        self.edits.can_add()
     }
 
     /// Adds a step after the open one. It shows what was captured, or else what the next step does.
     /// `entropy`, such as the time, keeps the ids of different copies apart.
     pub fn add_step(&mut self, capture: Option<&Capture>, entropy: u64) {
+        if self.edits.has_scenes() {
+            return self.add_scene(capture.and_then(|capture| capture.step.clone()), entropy);
+        }
         if !self.can_add() {
             return;
         }
@@ -64,7 +64,7 @@ impl Editor {
         while index < steps.len() && capture.is_some() && is_exercise(before(index)) {
             index += 1;
         }
-        let place = Place::Step(self.new_id(entropy));
+        let place = Place::Step(self.edits.new_id(entropy));
         steps.insert(index, place.clone());
         let mut edits = self.edits.clone();
         edits.entry_mut(&place).added = true;
@@ -86,6 +86,9 @@ impl Editor {
     }
 
     fn store_capture(&self, entry: &mut Entry, capture: &Capture) {
+        if self.edits.has_scenes() {
+            return capture.step.iter().for_each(|step| entry.restage(step));
+        }
         let run = capture.run.with_fewest_params(self.original.system);
         entry.run = Some(Moment::of(&run, &self.default_program(entry)));
         entry.view = Some(capture.view);
@@ -147,25 +150,12 @@ impl Editor {
         if !self.can_add() {
             return;
         }
-        let place = Place::Question(self.new_id(entropy));
+        let place = Place::Question(self.edits.new_id(entropy));
         let mut edits = self.edits.clone();
         let entry = edits.entry_mut(&place);
         entry.added = true;
         entry.set_options(vec![String::new(); 3], None);
         self.replace(edits);
         self.selected = place;
-    }
-
-    /// An id for an added step or question. It is randomised because students' answers are saved by
-    /// id, so two copies of a lesson should not share one.
-    fn new_id(&self, entropy: u64) -> String {
-        let mut hash = Fingerprint::new();
-        loop {
-            hash.word(entropy);
-            let id = format!("added-{:04x}", hash.value() as u16);
-            if self.edits.entries().all(|(_, entry)| entry.id != id) {
-                return id;
-            }
-        }
     }
 }

@@ -10,6 +10,7 @@ use crate::edits::{ORIGINALS, edited, editor_at, ids, messages, original};
 
 pub fn capture(run: Run, is_untouched: bool) -> Capture {
     Capture {
+        step: None,
         run,
         is_untouched,
         view: Shown::Mechanism,

@@ -93,6 +93,13 @@ pub fn earlier_stories(slug: &str) -> Vec<(String, Story)> {
 }
 
 impl Draft {
+    /// Whether the address named a playground, on which no earlier release has saved a story.
+    pub fn is_blank_playground(&self) -> bool {
+        let edits = self.editor.edits();
+        let is_blank = edits.steps.is_empty() && self.saved.is_none() && self.notice.is_none();
+        is_blank && edits.story.is_some() && !edits.has_scenes()
+    }
+
     /// Opens the copy that was asked for, or else the latest one of the lesson, or else a new one.
     pub fn open(source: &Source, address: &Address, request: Option<Request>) -> Self {
         let original = &source.original;

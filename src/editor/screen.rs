@@ -148,7 +148,13 @@ impl Component for Screen {
                 let loaded = async { Msg::Loaded(loaded.await.map(|source| source.map(Rc::new))) };
                 ctx.link().send_future(loaded);
             }
-            (Msg::Loaded(Ok(Some(source))), open) => *open = Ok(Open::new(ctx, source)),
+            (Msg::Loaded(Ok(Some(source))), open) => {
+                let opened = Open::new(ctx, source);
+                if opened.draft.is_blank_playground() {
+                    let _ = dom::window().location().replace(&super::address_of(STORY));
+                }
+                *open = Ok(opened);
+            }
             (Msg::Loaded(Ok(None)), open) => *open = Err(Closed::NoLesson),
             (Msg::Loaded(Err(LoadFailed)), open) => *open = Err(Closed::LoadFailed),
             (msg, Ok(open)) => open.update(site, msg),

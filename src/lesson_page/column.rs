@@ -8,12 +8,13 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::menu;
+use super::playground::Playground;
 use super::tools::{PanelProps, Tools};
 use super::view::PageView;
 use crate::app::dom;
 use crate::app::el::{El, button, button_of, el};
 use crate::app::icon::Icon;
-use crate::app::part::Part;
+use crate::app::part::{Lazy as _, Part};
 
 /// Whether the column fits beside the stage. The query must match `static/page/column.css`.
 pub fn fits_beside_stage() -> bool {
@@ -90,6 +91,12 @@ impl PageView<'_> {
             handover: Rc::clone(&self.site.handover),
             code_state: Rc::clone(&self.site.code_state),
         };
+        if let Some(playground) = Playground::preloaded()
+            && panel == Panel::Settings
+            && !props.is_lesson
+        {
+            return (playground.settings)(&props);
+        }
         let content = Callback::from(move |tools: &'static Tools| (tools.panel)(&props));
         html! { <Part<Tools> {content} /> }
     }

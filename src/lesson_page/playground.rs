@@ -1,5 +1,5 @@
-//! The playground's toolbar and questions, the wording of experiments, and the parsers of typed
-//! values. A lesson loads this code only when its reader changes the run.
+//! The playground's toolbar, settings and questions, the wording of experiments, and the parsers of
+//! typed values. A lesson loads this code only when its reader changes the run.
 
 use std::sync::OnceLock;
 
@@ -14,8 +14,9 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::node_test;
 use super::scenarios::{question_list, scenario_bar};
+use super::tools::PanelProps;
+use super::{node_test, settings};
 use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::app::part::Lazy;
@@ -33,6 +34,8 @@ pub struct Playground {
     /// answers.
     pub toolbar: fn(&Workspace, Option<&'static Question>) -> Html,
     pub questions: fn(&Workspace, Option<&'static Question>) -> Html,
+    /// The *Settings* tab, with which a playground opens before the other tools have loaded.
+    pub settings: fn(&PanelProps) -> Html,
     pub summarise: Summarise,
     pub find_question: FindQuestion,
     pub record_earlier_run: fn(RecordingRequest, Callback<Option<Recorded>>),
@@ -48,6 +51,7 @@ lazy! { playground:
             systems: system_list,
             toolbar,
             questions: question_list,
+            settings: settings::content,
             summarise,
             find_question,
             record_earlier_run: |request, on_done| {

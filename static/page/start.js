@@ -177,7 +177,9 @@ async function prefetchStage(prefetchParts) {
   // The worker that plays a program's tape will find these in the browser's cache.
   const files = parts.includes("code_tools") ? ["code/worker.js", "code/tapes/index.json"] : [];
   const cache = async (file) => (await fetch(new URL(file, site), { priority: "low" })).blob();
-  await Promise.all([prefetchParts(parts), ...files.map(cache)]);
+  const isPlayground = !/^\d+-/.test(lesson) && lesson !== "studio";
+  const controls = isPlayground ? ["link", "playground"] : [];
+  await Promise.all([prefetchParts([...parts, ...controls]), ...files.map(cache)]);
 }
 
 // The published program's main module, with the parts that this address needs beside it.

@@ -199,7 +199,8 @@ impl<'a> Lecture<'a> {
     /// The room's code stays clear of every kind of page, also when a vote enlarges it.
     async fn other_pages(&self) -> Result<()> {
         let page = self.page;
-        for address in [PROBLEM, "#/rate-limit", &course::story_link()?] {
+        let question = format!("{}&step=three-servers", super::story::READY_MADE);
+        for address in [PROBLEM, "#/rate-limit", &course::story_link()?, &question] {
             lesson::follow(page, address).await?;
             // Presenter mode ends on the way into or out of the practice.
             if page.run("return !document.querySelector('.room');").await? == true {

@@ -6,7 +6,7 @@ use faultline_e2e::{Page, Visit, visit};
 
 use super::handout::printed;
 use super::support::keyboard::{Key, press, press_after_pause};
-use super::support::lesson;
+use super::support::{lesson, overprint};
 
 const RESULT: &str = "three servers each enforce the limit,";
 pub const READY_MADE: &str = "#/story?story=course.production";
@@ -64,15 +64,15 @@ async fn edit(page: &Page) -> Result<String> {
         .to_owned())
 }
 
-/// Presents the open story with the forward key, and waits for each step's sentence.
+/// Takes the presented story to its end with the forward key, and checks each step's screen.
 pub async fn present_to_the_end(page: &Page) -> Result<()> {
-    press(page, ['f']).await?;
     page.wait_for(".room").await?;
     loop {
         lesson::until_shown(page).await?;
         page.until("!!document.querySelector('#say')?.textContent.trim()")
             .await?;
         let (step, count) = lesson::step(page).await?;
+        overprint::assert_none(page, &format!("step {step}")).await?;
         if step == count {
             return Ok(());
         }
@@ -102,11 +102,15 @@ async fn a_story_is_built_across_systems_and_presented_from_its_link() -> Result
             .await?;
         press(page, ['f']).await?;
 
+        page.run("location.hash = '#/gossip?edit';").await?;
+        page.wait_for("#add-from-playground").await?;
+
+        page.resize(1280, 720).await?;
         page.run("location.hash = '#/teach';").await?;
         page.click("#present-story-production").await?;
         page.wait_for_text(".room #say", "least connections")
-            .await
-            .map(drop)
+            .await?;
+        present_to_the_end(page).await
     })
     .await
 }

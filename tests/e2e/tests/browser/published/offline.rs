@@ -9,6 +9,7 @@ use faultline_e2e::{Page, SAVES_DATA, Visit, visit};
 use serde_json::json;
 
 use crate::browser::support::course;
+use crate::browser::support::keyboard::press;
 use crate::browser::support::lesson::{self, SHARDING};
 use crate::browser::support::site::SiteCopy;
 use crate::browser::{code, story};
@@ -120,6 +121,7 @@ async fn a_story_that_was_opened_can_be_presented_after_a_reload_without_a_netwo
         go_offline(page, &site).await?;
         page.client.refresh().await?;
         lesson::until_shown(page).await?;
+        press(page, ['f']).await?;
         story::present_to_the_end(page).await?;
         page.assert_clean().await
     })

@@ -65,3 +65,18 @@ async fn the_lesson_is_drawn_with_nothing_cached() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn a_playground_has_its_settings_before_the_other_tools() -> Result<()> {
+    visit("first-settings", Visit::default(), async |page| {
+        page.before_load(&HOLD_STILL.replace(".still.json", "/tools.bin"))
+            .await?;
+        page.open("#/quorum").await?;
+        page.wait_for(".stage canvas[width]").await?;
+        let shown = "return [...document.querySelectorAll('#settings, .loading')]
+            .filter((part) => part.checkVisibility()).map((part) => part.className);";
+        assert_eq!(page.run(shown).await?, json!(["settings"]));
+        Ok(())
+    })
+    .await
+}

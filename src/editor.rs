@@ -40,7 +40,7 @@ use crate::lesson_page::remote::StateReader;
 pub struct Entries {
     screen: fn(Site, Address) -> Html,
     open_files: fn(Vec<File>, Rc<Handover>, Callback<String>),
-    add_to_story: fn(Callback<(), Option<Entry>>) -> Html,
+    add_to_story: fn(Callback<(), Option<Entry>>, Rc<Handover>) -> Html,
 }
 
 lazy! { editor:
@@ -48,7 +48,7 @@ lazy! { editor:
         Ok(&Entries {
             screen: |site, address| html! { <screen::Screen {site} {address} /> },
             open_files: files::open,
-            add_to_story: |capture| html! { <adding::AddToStory {capture} /> },
+            add_to_story: |capture, handover| html! { <adding::AddToStory {capture} {handover} /> },
         })
     }
 }
@@ -67,6 +67,8 @@ pub enum Request {
     NewCopy,
     /// A new story, with this as its first step.
     NewStory(Option<Box<Entry>>),
+    /// Give the open step of a story this one's stage.
+    PutBack(Box<Entry>),
     /// A story of format 9 that has been converted.
     Converted(Box<Edits>),
     /// The text of a file of edits.
@@ -110,8 +112,10 @@ pub fn add_moment(lesson: &StateReader, handover: &Handover) {
 }
 
 /// The content of *Add to a story*, which calls `capture` once.
-pub fn add_to_story(capture: Callback<(), Option<Entry>>) -> Html {
-    let content = move |entries: &'static Entries| (entries.add_to_story)(capture.clone());
+pub fn add_to_story(capture: Callback<(), Option<Entry>>, handover: Rc<Handover>) -> Html {
+    let content = move |entries: &'static Entries| {
+        (entries.add_to_story)(capture.clone(), Rc::clone(&handover))
+    };
     let content = Callback::from(content);
     html! { <Part<Entries> {content} /> }
 }

@@ -1,13 +1,17 @@
 //! *Add to a story*, and the way from a story's step to its playground and back.
 
+use std::rc::Rc;
+
+use faultline_lesson::MAX_TITLE;
+use faultline_lesson::parser::prose::MAX_EVENT;
 use faultline_page::LessonState;
 use faultline_saved_work::Store;
 use faultline_saved_work::edits::{Entry, STORY, StepError, StoredStep, saved_stories};
 use faultline_systems::text::pluralise;
 use yew::prelude::*;
 
-use super::address_of;
 use super::form::typed;
+use super::{Request, address_of, go_with};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::handover::Handover;
@@ -23,6 +27,7 @@ const HAS_PROGRAM: &str =
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub capture: Callback<(), Option<Entry>>,
+    pub handover: Rc<Handover>,
 }
 
 #[derive(Clone)]
@@ -39,14 +44,15 @@ fn editor_address(step: &StoredStep) -> String {
 }
 
 /// Opens a step in its playground, with a notice that puts it back.
-pub(super) fn reopen(step: StoredStep, heading: &str, address: &str, handover: &Handover) {
+pub(super) fn reopen(step: StoredStep, heading: &str, address: &str, handover: &Rc<Handover>) {
     PerTab.keep(REOPENED, Some(&format!("{} {}", step.story, step.step)));
     let cancel = el("a").class("btn").set("href", editor_address(&step));
+    let to_editor = Rc::clone(handover);
     let on_click = Callback::from(move |_| {
         let Some(captured) = remote::read(LessonState::capture).and_then(|stage| stage.step) else {
             return;
         };
-        if let Err(why) = put_back(&step, &captured) {
+        if let Err(why) = put_back(&step, &captured, &to_editor) {
             let _ = dom::window().alert_with_message(&format!("Not saved: {why}."));
         }
     });
@@ -84,9 +90,11 @@ fn reopened(captured: &Entry) -> Option<StoredStep> {
     (edits.steps[index].system() == captured.system()).then_some(step)
 }
 
-fn put_back(step: &StoredStep, captured: &Entry) -> Result<(), StepError> {
-    step.restage(&Local, captured, dom::now_ms())?;
-    dom::go(&editor_address(step));
+/// Leaves the change to the editor, where it can be undone.
+fn put_back(step: &StoredStep, captured: &Entry, handover: &Handover) -> Result<(), StepError> {
+    step.find(&Local)?;
+    let request = Request::PutBack(Box::new(captured.clone()));
+    go_with(handover, &editor_address(step), request);
     Ok(())
 }
 
@@ -123,7 +131,7 @@ pub fn AddToStory(props: &Props) -> Html {
         })
     };
     let content = match current {
-        Status::Asking(step) => question(step, captured, &on_outcome),
+        Status::Asking(step) => question(step, captured, &props.handover, &on_outcome),
         Status::Added(step) => added(step, &on_outcome),
         Status::Failed(why) => {
             let captured = captured.clone();
@@ -151,20 +159,26 @@ type OnOutcome = Callback<Result<Status, StepError>>;
 /// Saves a text of a step or of its story.
 type Setter = fn(&StoredStep, &dyn Store, &str, u64) -> Result<(), StepError>;
 
-fn question(step: &StoredStep, captured: &Entry, on_outcome: &OnOutcome) -> Vec<El> {
+fn question(
+    step: &StoredStep,
+    captured: &Entry,
+    handover: &Rc<Handover>,
+    on_outcome: &OnOutcome,
+) -> Vec<El> {
     let found = step.find(&Local).ok();
     let heading = found
         .as_ref()
         .map(|(edits, index)| edits.steps[*index].heading());
-    let action = |act: fn(&StoredStep, &Entry) -> Result<Status, StepError>| {
-        let (step, captured) = (step.clone(), captured.clone());
-        on_outcome.reform(move |_| act(&step, &captured))
+    let back = {
+        let (step, captured, handover) = (step.clone(), captured.clone(), Rc::clone(handover));
+        on_outcome.reform(move |_| {
+            put_back(&step, &captured, &handover).map(|()| Status::Asking(step.clone()))
+        })
     };
-    let back =
-        action(|step, captured| put_back(step, captured).map(|()| Status::Added(step.clone())));
-    let new = action(|step, captured| {
+    let (story, captured) = (step.story.clone(), captured.clone());
+    let new = on_outcome.reform(move |_| {
         forget_reopened();
-        Ok(add(Some(&step.story), captured))
+        Ok(add(Some(&story), &captured))
     });
     vec![
         el("p").text(format!(
@@ -187,12 +201,13 @@ fn added(step: &StoredStep, on_outcome: &OnOutcome) -> Vec<El> {
         Ok(found) => found,
         Err(why) => return vec![el("p").class("fault").text(format!("Not added: {why}."))],
     };
-    let field = |id: &'static str, label: &'static str, text: &str, set: Setter| {
+    let field = |id: &'static str, label: &'static str, text: &str, limit: usize, set: Setter| {
         let step = step.clone();
         let on_input = on_outcome.reform(move |event: InputEvent| {
             set(&step, &Local, &typed(&event), dom::now_ms()).map(|()| Status::Added(step.clone()))
         });
         let input = el("input").class("field").id(id).set("dir", "auto");
+        let input = input.set("maxlength", limit.to_string());
         let input = input.set("autocomplete", "off").value(text.to_owned());
         el("label")
             .child(el("b").text(label))
@@ -210,6 +225,9 @@ fn added(step: &StoredStep, on_outcome: &OnOutcome) -> Vec<El> {
         "Added to “{title}”, which now has {}.",
         pluralise(edits.steps.len(), "step")
     );
+    let removed = step.clone();
+    // If this fails, the step has gone already.
+    let remove = Callback::from(move |_| _ = removed.remove(&Local));
     let done = el("form").set("method", "dialog").class("row").children([
         el("button")
             .class("btn primary")
@@ -220,6 +238,11 @@ fn added(step: &StoredStep, on_outcome: &OnOutcome) -> Vec<El> {
             .id("story-open")
             .set("href", editor_address(step))
             .text("Open the story"),
+        el("button")
+            .class("btn")
+            .id("story-remove")
+            .text("Remove the step")
+            .on_click(remove),
     ]);
     vec![
         el("p").id("story-added").set("role", "status").text(news),
@@ -227,6 +250,7 @@ fn added(step: &StoredStep, on_outcome: &OnOutcome) -> Vec<El> {
             "story-heading",
             "This step’s heading",
             heading,
+            MAX_EVENT,
             StoredStep::set_heading,
         ),
         chooser(Some(&step.story), on_pick),
@@ -234,6 +258,7 @@ fn added(step: &StoredStep, on_outcome: &OnOutcome) -> Vec<El> {
             "story-title",
             "The story’s title",
             edits.typed_title(),
+            MAX_TITLE,
             StoredStep::set_title,
         ),
         done,

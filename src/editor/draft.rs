@@ -19,6 +19,8 @@ const NOT_SAVED_HERE: &str =
     "That copy is not saved in this browser. Open its file or its link instead.";
 const UNREADABLE: &str =
     "That copy was saved by a newer version of this site. Reload the page to update it.";
+const NEW_RUN: &str = "This step has a new run, and has kept your words. Check that they are still \
+    true of it, or press Undo.";
 const FORKED: &str = "This copy was changed in another tab too, so both versions have been kept. \
     You will find them under Copies.";
 const LEGACY_STORIES: &str = "The stories that you wrote here before are under Copies.";
@@ -216,6 +218,10 @@ impl Draft {
             .follow(Address::step_in(fragment).unwrap_or_default());
         match request {
             Some(Request::Moment(capture)) => self.editor.add_step(Some(&capture), dom::now_ms()),
+            Some(Request::PutBack(step)) => {
+                let keeps_words = self.editor.restage(&step);
+                self.notice = keeps_words.then(|| NEW_RUN.to_owned());
+            }
             Some(Request::Story(_) | Request::Converted(_) | Request::NewStory(Some(_)))
                 if self.saved.is_none() =>
             {

@@ -119,6 +119,7 @@ impl Open {
         let fields = el("div")
             .class("fields")
             .children(main.into_iter().map(field))
+            .child_some(self.view_choice(link))
             .child_some(self.slider_choice(link));
         // Key the fields by the selected item, so that Yew creates new elements for each form.
         // Otherwise the browser's own state of a field would carry over to the next form.

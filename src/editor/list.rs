@@ -102,10 +102,11 @@ impl Open {
             ("", "")
         };
         let number = matches!(place, Place::Step(_)).then(|| {
-            el("span").class("place-number").text(
-                row.number
-                    .map_or_else(String::new, |number| number.to_string()),
-            )
+            el("span").class("place-number").text(match row.number {
+                Some(number) if row.has_answer_step => format!("{number}\u{2013}{}", number + 1),
+                Some(number) => number.to_string(),
+                None => String::new(),
+            })
         });
         let button = el("button")
             .set("type", "button")

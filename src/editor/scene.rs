@@ -1,7 +1,10 @@
-//! The controls that only a story's step has: its sentence, its slider and its playground.
+//! The controls that only a story's step has: its sentence, view, slider and playground.
+
+use std::rc::Rc;
 
 use faultline_saved_work::edits::{Editor, Field, StoredStep};
 use faultline_systems::ParamSpec;
+use faultline_view::arrangement::Shown;
 use yew::html::Scope;
 
 use super::adding;
@@ -52,6 +55,22 @@ impl Open {
         )
     }
 
+    pub(super) fn view_choice(&self, link: &Scope<Screen>) -> Option<El> {
+        const VIEWS: [(Shown, &str); 3] = [
+            (Shown::Mechanism, "The cluster"),
+            (Shown::Result, "The results"),
+            (Shown::Both, "Both, where they fit"),
+        ];
+        let view = self.editor().view()?;
+        let chosen = VIEWS.iter().position(|(other, _)| *other == view)?;
+        let options = Vec::from(VIEWS.map(|(_, label)| el("option").text(label)));
+        let on_pick =
+            link.callback(|index: usize| Msg::edit(move |editor| editor.set_view(VIEWS[index].0)));
+        let list = select(el("select").id("edit-view"), options, chosen, on_pick);
+        let label = el("label").set("for", "edit-view").text("View");
+        Some(el("div").class("labelled").child(label).child(list))
+    }
+
     pub(super) fn slider_choice(&self, link: &Scope<Screen>) -> Option<El> {
         let editor = self.editor();
         let settings = Some(editor.settings()).filter(|settings| !settings.is_empty())?;
@@ -80,7 +99,7 @@ impl Open {
     }
 
     /// Opens the selected step in its playground, and returns whether it could.
-    pub(super) fn reopen(&mut self, handover: &Handover) -> bool {
+    pub(super) fn reopen(&mut self, handover: &Rc<Handover>) -> bool {
         if self.draft.saved.is_none() {
             self.draft.prefer();
         }

@@ -205,6 +205,7 @@ fn requested_story(request: Option<&Request>) -> Option<Edits> {
         Request::File(text) => Edits::from_draft(text).ok(),
         Request::Converted(story) => Some(Edits::clone(story)),
         Request::NewStory(step) => with_step(step.as_ref()?),
+        Request::PutBack(step) => with_step(step),
         Request::Moment(capture) => with_step(capture.step.as_ref()?),
         Request::NewCopy | Request::Story(_) | Request::Folder(_) => None,
     }

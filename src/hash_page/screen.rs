@@ -300,7 +300,8 @@ impl Screen {
             }
             Modal::Story => {
                 let setup = self.playground.setup().clone();
-                let content = html! { <story::AddToStory {setup} /> };
+                let handover = site.handover.clone();
+                let content = html! { <story::AddToStory {setup} {handover} /> };
                 ("story-dialog", crate::lesson_page::story::ADD, content)
             }
             Modal::OtherCode => (

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::app::dom;
 use crate::app::el::{button_of, el};
+use crate::app::handover::Handover;
 use crate::editor;
 use crate::workspace::code::errand::Errands;
 
@@ -36,6 +37,7 @@ pub async fn finish(address: String) -> Option<(HashStep, Rc<Playground>)> {
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub setup: Setup,
+    pub handover: Rc<Handover>,
 }
 
 #[component]
@@ -73,7 +75,6 @@ pub fn AddToStory(props: &Props) -> Html {
             .into();
     };
     let heading = format!("Two hash functions: {}", setup.tab.title().to_lowercase());
-    editor::add_to_story(Callback::from(move |()| {
-        Some(Entry::of_hashes(&heading, address.clone()))
-    }))
+    let capture = Callback::from(move |()| Some(Entry::of_hashes(&heading, address.clone())));
+    editor::add_to_story(capture, Rc::clone(&props.handover))
 }

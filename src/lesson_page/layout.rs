@@ -87,6 +87,7 @@ impl PageView<'_> {
             .flag("data-tools-hidden", is_plain && !state.shows_tools())
             .set_some("data-column", state.panels().open().map(column::width))
             .flag("data-edited", is_plain && is_edited && !state.has_editor())
+            .flag("data-story", state.scene().is_some())
             .flag("data-fills-phone", is_plain && self.fills_phone())
             .child_some(
                 (state.is_presenting() || is_in_article).then(|| self.screen_reader_title()),

@@ -137,13 +137,13 @@ impl Stages {
         })
     }
 
-    /// Whether it is a presenter's playground on which both would fit in a laptop's type.
+    /// Whether it is a presented playground or story on which both would fit in a laptop's type.
     /// `static/room/panels.css` makes the type smaller.
     pub fn can_shrink(&self) -> bool {
         // Use the window's height. The stage's depends on the answer, because a third button can
         // make the heading wrap.
         self.container.cast::<Element>().is_some_and(|container| {
-            container.matches(".room.playground *") == Ok(true)
+            container.matches(".room:is(.playground, [data-story]) *") == Ok(true)
                 && container.client_width() >= SHRUNK_MIN_WIDTH
                 && dom::matches("(min-height: 560px)")
         })

@@ -236,9 +236,8 @@ fn modal(props: &ModalProps) -> Html {
         }),
         Modal::Story => {
             let state = props.state.clone();
-            crate::editor::add_to_story(Callback::from(move |()| {
-                state.read(LessonState::capture)?.step
-            }))
+            let capture = Callback::from(move |()| state.read(LessonState::capture)?.step);
+            crate::editor::add_to_story(capture, Rc::clone(&props.site.handover))
         }
         Modal::Backup => progress_dialog::content(&props.site, false),
         Modal::Help => text::help(),

@@ -155,7 +155,7 @@ impl LessonState {
         let session = self.session();
         if session.needs_recording()
             || self.shows_sweep()
-            || self.scene().is_some_and(|scene| scene.cover.is_some())
+            || (self.scene()).is_some_and(|scene| scene.cover.is_some() || scene.result.is_some())
             || self.playback.is_playing()
             || !self.is_narrated()
         {

@@ -11,7 +11,8 @@ use crate::playback::Playback;
 #[derive(Debug, Default)]
 pub struct StageView {
     has_room: bool,
-    /// Both pictures fit in smaller type, which is used only if the presenter chooses both.
+    /// Both pictures fit in smaller type, which is used only if the presenter or a story has
+    /// chosen both.
     can_shrink: bool,
     /// The reader is watching the run rather than reading a step's result.
     is_live: bool,
@@ -62,7 +63,8 @@ impl StageView {
             // the mechanism is seen growing from the start.
             let mut staging = session.staging();
             staging.view = self.destination.unwrap_or(staging.view);
-            staging.shown(self.has_room, self.is_live)
+            let is_scene = (session.current_step()).is_some_and(|step| step.scene.is_some());
+            staging.shown(self.has_room || self.can_shrink && is_scene, self.is_live)
         })
     }
 
@@ -88,6 +90,7 @@ impl StageView {
     pub(crate) fn differs_from_step(&self, playback: &Playback) -> bool {
         let as_written = Self {
             has_room: self.has_room,
+            can_shrink: self.can_shrink,
             ..Self::default()
         };
         let picture = |view: &Self| (view.shown(playback), view.followed(playback.session()));

@@ -36,6 +36,7 @@ impl LessonState {
             is_stacked: self.lesson().stacked,
         };
         let sentence = self.report_on_run().and_then(|report| report.sentence);
+        let mut narrated = None;
         if let Some(studio) = self.activity.get::<Studio>() {
             captured.result = self.studio_result(studio, &captured.run);
             captured.narration = vec![Inline::Text(studio.explanation().text.clone())];
@@ -51,8 +52,13 @@ impl LessonState {
             && self.is_at_narrated_moment()
         {
             captured.narration.clone_from(&step.say);
+            narrated = Some(step);
         }
-        Some(Entry::of_run(captured, self.session().system()))
+        let mut entry = Entry::of_run(captured, self.session().system());
+        if let Some(step) = narrated {
+            entry.ask_as(step);
+        }
+        Some(entry)
     }
 
     fn is_at_narrated_moment(&self) -> bool {
@@ -71,7 +77,7 @@ impl LessonState {
             design.title.clone()
         } else if let Some(question) = self.question() {
             question.title()
-        } else if self.content.is_playground() {
+        } else if self.content.is_playground() || self.scene().is_some() && self.is_off_script() {
             let scenario = playground::scenario_of(session);
             let title = scenario.map(|index| system.playground.scenarios[index].title);
             title.unwrap_or(system.title).to_owned()

@@ -13,6 +13,7 @@ use faultline_page::playback::HasPlayback as _;
 use faultline_page::studio::{Edit, Studio};
 use faultline_saved_work::edits::{Editor, Edits, Entry, Field, Place, STORY, refused_scene};
 use faultline_studio::design::Item;
+use faultline_view::arrangement::Shown;
 use faultline_view::sentences;
 use faultline_view::svg::escaped;
 
@@ -362,4 +363,58 @@ fn a_design_comes_back_with_its_comparison_and_never_with_another_runs_sentence(
     editor.set_text(Field::Narration, "My own words.".to_owned());
     editor.recapture(&source.state.capture());
     assert_eq!(open(&editor).text(), "My own words.");
+}
+
+#[test]
+fn a_new_run_replaces_the_pages_heading_and_can_be_undone() {
+    let [first, second] = [THREE_SERVERS, ("rate-limit", "50 tokens")].map(asked);
+    let mut editor = story_of([&first]);
+    let added = editor.edits().clone();
+    assert!(!editor.restage(&captured(&second)));
+    assert_eq!(open(&editor).heading(), second.heading());
+    editor.undo();
+    assert_eq!(*editor.edits(), added);
+
+    editor.set_text(Field::Heading, "Mine".to_owned());
+    assert!(!editor.restage(&captured(&first)));
+    assert!(editor.restage(&captured(&second)));
+    assert_eq!(open(&editor).heading(), "Mine");
+}
+
+#[test]
+fn a_question_says_that_it_shows_the_earlier_run_and_may_be_its_heading() {
+    let source = asked(THREE_SERVERS);
+    let mut editor = story_of([&source]);
+    ask(&mut editor);
+    assert!(open(&editor).heading().ends_with("(before the change)"));
+    editor.set_text(Field::Narration, String::new());
+    assert_eq!(editor.edited().problems, []);
+    let mut tab = open(&editor);
+    assert_eq!(tab.heading(), "Before the change");
+    assert_says(tab.text(), &source.heading());
+    assert_eq!(tab.press("f PageDown").rest().heading(), source.heading());
+}
+
+#[test]
+fn a_lessons_question_keeps_its_answers() {
+    let source = Tab::open("#/06-quorums?step=one-down");
+    let asked = source.session().current_step().unwrap();
+    let mut tab = open(&story_of([&source]));
+    assert_eq!(tab.session().current_step().unwrap().options, asked.options);
+    tab.send(Message::Answer(asked.answer)).rest();
+    assert_says(tab.preface(), &plain(&asked.feedback));
+}
+
+#[test]
+fn a_projector_keeps_the_steps_view() {
+    let mut editor = story_of([&asked(THREE_SERVERS)]);
+    for view in [Shown::Both, Shown::Mechanism, Shown::Result] {
+        editor.set_view(view);
+        let mut tab = open(&editor);
+        tab.press("f").send(Message::Resized {
+            has_room: false,
+            can_shrink: true,
+        });
+        assert_eq!(tab.state.stage_view().shown(tab.state.playback()), view);
+    }
 }

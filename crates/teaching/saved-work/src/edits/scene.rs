@@ -1,8 +1,8 @@
 //! A story's steps as they are captured and stored. [`StoredScene`] is part of format 12, which must
 //! never change.
 
-use faultline_lesson::Inline;
 use faultline_lesson::parser::prose::MAX_EVENT;
+use faultline_lesson::{Inline, Step};
 use faultline_run::{Run, SavedComparison};
 use faultline_sim::Fingerprint;
 use faultline_systems::SystemInfo;
@@ -43,6 +43,8 @@ pub(crate) struct StoredScene {
     pub hidden: Vec<String>,
     /// The parameter that the step offers as a slider.
     pub slider: Option<String>,
+    /// A hash of the heading that the page gave it, which shows whether the author has changed that.
+    pub original_heading: Option<String>,
     /// The earlier run.
     pub before: Option<Moment>,
 }
@@ -135,11 +137,33 @@ impl Entry {
     }
 
     fn with_scene(heading: &str, scene: StoredScene) -> Self {
+        let heading = shortened(heading, MAX_EVENT - 1);
         Self {
             added: true,
-            heading: Some(shortened(heading, MAX_EVENT - 1)),
-            scene: Some(scene),
+            scene: Some(StoredScene {
+                original_heading: Some(hash_of(&heading)),
+                ..scene
+            }),
+            heading: Some(heading),
             ..Self::default()
+        }
+    }
+
+    /// Takes the answers and the feedback of a lesson's step, if that asks a question.
+    pub fn ask_as(&mut self, step: &Step) {
+        if !step.options.is_empty() {
+            self.set_options(step.options.clone(), Some(step.answer));
+            let feedback = markdown::paragraph(&markdown::inlines(&step.feedback));
+            self.feedback = Some(feedback).filter(|text| !text.is_empty());
+        }
+    }
+
+    /// Whether two steps have the same run, whatever the cursor, or the same hash functions.
+    pub(crate) fn has_run_of(&self, other: &Self) -> bool {
+        let hashes = |entry: &Self| entry.scene.as_ref()?.hashes.clone();
+        match (&self.run, &other.run) {
+            (Some(own), Some(run)) => self.system() == other.system() && own.is_same_run(run),
+            _ => hashes(self) == hashes(other),
         }
     }
 
@@ -159,13 +183,20 @@ impl Entry {
         (self.run.iter().chain(before)).any(|run| run.program.is_some())
     }
 
-    /// Takes another step's stage, and keeps the author's words and choices.
+    /// Takes another step's stage, and keeps the author's words and choices. The page's own words
+    /// change with the run.
     pub(crate) fn restage(&mut self, other: &Self) {
         let mut scene = other.scene.clone().unwrap_or_default();
         let is_page_text = self.narration.as_deref().map(hash_of) == self.original;
         if self.original.is_some() && is_page_text && self.run != other.run {
             self.narration.clone_from(&other.narration);
             self.original.clone_from(&other.original);
+        }
+        let original_heading = (self.scene.as_ref()).and_then(|own| own.original_heading.clone());
+        if original_heading == Some(hash_of(self.heading())) && !self.has_run_of(other) {
+            self.heading.clone_from(&other.heading);
+        } else {
+            scene.original_heading = original_heading;
         }
         let same_system = |former: &StoredScene| former.system == scene.system;
         if let Some(former) = self.scene.take().filter(same_system) {

@@ -100,8 +100,7 @@ impl StoredStep {
         Ok((edits, index.ok_or(StepError::Deleted)?))
     }
 
-    /// Moves it to the end of another story, or to a new one. A story that has nothing else but its
-    /// title is deleted.
+    /// Moves it to the end of another story, or to a new one.
     ///
     /// # Errors
     /// Nothing has been changed.
@@ -114,26 +113,27 @@ impl StoredStep {
         if story == Some(&self.story) {
             return Ok(self.clone());
         }
-        let (former, _) = load(store, &self.story)?;
         let (mut edits, index) = self.find(store)?;
         let moved = Self::add(store, story, edits.steps.remove(index), now_ms)?;
-        if edits == Edits::story(edits.title().unwrap_or_default()) {
-            former.delete(store);
-        } else {
-            // The former time keeps the chosen story the latest. A shorter file always fits.
-            let _ = Saved::save(store, Some(&former), edits.to_text(), former.changed_ms);
-        }
+        self.remove(store)?;
         Ok(moved)
     }
 
-    /// Gives it another step's stage, and keeps its words.
+    /// Takes it out of its story. A story that has nothing else but its title is deleted.
     ///
     /// # Errors
-    /// Nothing has been changed.
-    pub fn restage(&self, store: &dyn Store, other: &Entry, now_ms: u64) -> Result<(), StepError> {
-        self.change(store, now_ms, |edits, index| {
-            edits.steps[index].restage(other)
-        })
+    /// It has been deleted already.
+    pub fn remove(&self, store: &dyn Store) -> Result<(), StepError> {
+        let (former, _) = load(store, &self.story)?;
+        let (mut edits, index) = self.find(store)?;
+        edits.steps.remove(index);
+        if edits == Edits::story(edits.title().unwrap_or_default()) {
+            former.delete(store);
+        } else {
+            // The former time keeps any other chosen story the latest. A shorter file always fits.
+            let _ = Saved::save(store, Some(&former), edits.to_text(), former.changed_ms);
+        }
+        Ok(())
     }
 
     /// Changes its heading.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use faultline_lesson::scene::{Cover, Scene, SystemRef};
 use faultline_lesson::slider::{Slider, values_around};
 use faultline_lesson::staging::Staging;
-use faultline_lesson::{Course, Lesson, Step};
+use faultline_lesson::{Course, Inline, Lesson, Step};
 use faultline_run::{Action, Run, RunError, SavedComparison};
 use faultline_session::Session;
 use faultline_sim::{Span, Time};
@@ -172,7 +172,6 @@ fn step_of(
     let asks = texts.asks(&[]);
     texts.paragraph(original, Field::Narration, &mut step.say, asks);
     if asks {
-        texts.report_missing(Field::Narration);
         texts.options(&mut step.options, &mut step.answer);
         texts.paragraph(original, Field::Feedback, &mut step.feedback, false);
     }
@@ -241,10 +240,18 @@ fn slider(scene: &Scene, param: &str) -> Option<Slider> {
 /// A step, followed by one that answers its question unless the story's `next` step does that.
 ///
 /// A comparison would give its own answer away, so its question is asked about the earlier run.
-/// Without one, it is asked about the run up to its cursor.
+/// Without one, it is asked about the run up to its cursor. A step without narration asks its
+/// heading.
 fn with_answer((mut step, mut scene): Draft, next: Option<&Scene>) -> Vec<Draft> {
     let plays_on = next.is_some_and(|next| route(&scene, next).is_some());
-    if step.options.is_empty() || plays_on && step.slider.is_none() {
+    if step.options.is_empty() {
+        return vec![(step, scene)];
+    }
+    let narration = step.say.clone();
+    if narration.is_empty() {
+        step.say.push(Inline::Text(step.event.clone()));
+    }
+    if plays_on && step.slider.is_none() {
         return vec![(step, scene)];
     }
     let answer = Step {
@@ -253,7 +260,7 @@ fn with_answer((mut step, mut scene): Draft, next: Option<&Scene>) -> Vec<Draft>
         say: if scene.says_result {
             Vec::new()
         } else {
-            step.say.clone()
+            narration.clone()
         },
         why: step.why.clone(),
         staging: step.staging.clone(),
@@ -270,6 +277,12 @@ fn with_answer((mut step, mut scene): Draft, next: Option<&Scene>) -> Vec<Draft>
         && let Some(before) = result.before.take()
     {
         result.is_question = false;
+        // The heading names the change, so the earlier run would pass for its result.
+        step.event = if narration.is_empty() {
+            "Before the change".to_owned()
+        } else {
+            format!("{} (before the change)", step.event)
+        };
         scene.run = Run {
             at: scene.run.at,
             ..before

@@ -15,6 +15,8 @@ pub struct Row {
     pub place: Place,
     /// A step's number as students see it; none for anything else, and for a skipped step.
     pub number: Option<usize>,
+    /// Whether the next number is that of an extra step, which answers this one's question.
+    pub has_answer_step: bool,
     /// Its heading, title or question.
     pub title: String,
     /// In a story, the title of the step's system.
@@ -104,6 +106,7 @@ impl Editor {
         let mut problems = self.edited.problems.iter();
         Row {
             number: index.map(|index| index + 1),
+            has_answer_step: index.is_some() && lesson.step(&format!("{CLOSING}{id}")).is_some(),
             title,
             system: self.scene_at(&place).and_then(|scene| match scene.cover {
                 Some(Cover::Hashes(_)) => Some("Hash playground"),

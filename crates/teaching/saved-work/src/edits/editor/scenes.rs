@@ -1,10 +1,11 @@
-//! The part of the editor's form that only a story's step has: its sentence, its slider and its
-//! playground.
+//! The part of the editor's form that only a story's step has: its sentence, its view, its slider
+//! and its playground.
 
 use faultline_lesson::scene::{Cover, Scene};
 use faultline_run::{Run, SavedComparison};
 use faultline_session::sharing::Address;
 use faultline_systems::ParamSpec;
+use faultline_view::arrangement::Shown;
 
 use super::Editor;
 use crate::edits::apply::CLOSING;
@@ -26,6 +27,31 @@ impl Editor {
         }
         self.replace(edits);
         self.selected = Place::Step(id);
+    }
+
+    /// Gives the open step another's stage. Returns whether it keeps words that may be about its
+    /// former run.
+    pub fn restage(&mut self, other: &Entry) -> bool {
+        let is_changed = self.entry().is_some_and(|entry| !entry.has_run_of(other));
+        self.change_entry(None, |entry| entry.restage(other));
+        is_changed
+            && self.entry().is_some_and(|entry| {
+                entry.heading != other.heading
+                    || entry.narration != other.narration
+                    || entry.options.is_some()
+            })
+    }
+
+    /// The open step's view; none unless it is a story's step that shows a run.
+    pub fn view(&self) -> Option<Shown> {
+        let scene = self.scene_at(&self.selected)?;
+        let view = self.entry()?.view.unwrap_or_default();
+        scene.cover.is_none().then_some(view)
+    }
+
+    /// Chooses the cluster, the results or both.
+    pub fn set_view(&mut self, view: Shown) {
+        self.change_entry(None, |entry| entry.view = Some(view));
     }
 
     /// The scene of a step, as it is once any question has been answered.

@@ -155,6 +155,10 @@ fn a_step_goes_into_the_chosen_story_and_keeps_another_tabs_changes() {
     assert_eq!(contents(), ["My story: A b"]);
     assert_eq!(second.set_heading(&store, "B", 6), Err(StepError::Deleted));
 
+    let alone = StoredStep::add(&store, None, step("z"), 6).unwrap();
+    alone.remove(&store).unwrap();
+    assert_eq!(contents(), ["My story: A b"]);
+
     let add = |store: &Memory| StoredStep::add(store, Some(&first.story), step("c"), 7).map(drop);
     let full = Memory {
         quota: Some(0),

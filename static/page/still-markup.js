@@ -45,6 +45,7 @@ function header({ slug, system, title, subtitle }, showsTools) {
     <span class="space"></span>
     ${when(system === "sharding", `<a class="plain" id="hash-playground" href="#/hash">${hashLabel}</a>`)}
     <a class="plain" id="article" href="read/${slug}/">Article</a>
+    ${button("add-to-story", spare, "Add to a story")}
     ${button("compare", spare, "Compare")}${button("share-run", spare, "Share")}
     ${button("more-toggle", "plain", "Menu")}
   </header>`;

@@ -48,7 +48,7 @@ async fn controls(page: &Page) -> Result<Vec<String>> {
 async fn one_button_shows_the_tools_and_the_choice_is_remembered(page: &Page) -> Result<()> {
     assert_eq!(
         controls(page).await?.join(" "),
-        "title hash-playground article more-toggle go jump press-play tools"
+        "title hash-playground article add-to-story more-toggle go jump press-play tools"
     );
     assert_layout(page, "body", false, "without the tools").await?;
     page.assert_accessible().await?;

@@ -172,7 +172,7 @@ impl Live {
         Recorded {
             until: self.position.until,
             panes: vec![RecordedPane {
-                tape: self.recorder.tape.borrow().clone(),
+                tape: self.recorder.tape(),
                 fingerprint: self.lab.fingerprint(),
                 steps: meter::steps(),
                 printed: meter::printed(),

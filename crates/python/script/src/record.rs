@@ -1,6 +1,7 @@
 //! Runs a closure that calls a program's functions, and records their return values on a tape.
 
 use std::cell::{Cell, OnceCell, RefCell};
+use std::collections::BTreeMap;
 use std::rc::{Rc, Weak};
 
 use faultline_runtime::Lab;
@@ -187,7 +188,7 @@ impl Options<'_> {
                 memory_bytes,
                 printed,
             };
-            (result, recorder.tape.take(), stats, recorder.take_advice())
+            (result, recorder.take_tape(), stats, recorder.take_advice())
         })
     }
 
@@ -227,6 +228,7 @@ impl Options<'_> {
             keeps_tape: self.keeps_tape,
             nodes: RefCell::default(),
             tape: RefCell::new(tape),
+            turns: RefCell::default(),
             fault: RefCell::default(),
             missing_parameter: Cell::new(None),
             refused_key: Cell::new(None),
@@ -247,7 +249,10 @@ pub(crate) struct Recorder {
     keeps_tape: bool,
     /// Each node's loaded program, with the start time of its incarnation.
     nodes: RefCell<LiteMap<u32, (Time, Rc<Loaded>)>>,
-    pub tape: RefCell<Tape>,
+    tape: RefCell<Tape>,
+    /// The tape's turns so far. Nodes' turns interleave, so each would shift half of the tape's
+    /// sorted vector.
+    turns: RefCell<BTreeMap<Turn, Datum>>,
     pub fault: RefCell<Option<CodeError>>,
     /// The run parameter that would have prevented `fault`, if there is one.
     pub missing_parameter: Cell<Option<&'static str>>,
@@ -270,6 +275,15 @@ impl Recorder {
             self.nodes.take();
             meter::end(vm)
         })
+    }
+
+    /// A copy of the tape so far.
+    pub fn tape(&self) -> Tape {
+        with_turns(self.tape.borrow().clone(), self.turns.borrow().clone())
+    }
+
+    fn take_tape(&self) -> Tape {
+        with_turns(self.tape.take(), self.turns.take())
     }
 
     pub fn load(&self, random: Stream, names: Names) -> Result<Loaded, CodeError> {
@@ -363,6 +377,13 @@ impl Recorder {
     }
 }
 
+fn with_turns(tape: Tape, turns: BTreeMap<Turn, Datum>) -> Tape {
+    Tape {
+        turns: LiteMap::from_sorted_store_unchecked(Vec::from_iter(turns)),
+        ..tape
+    }
+}
+
 impl Program for Recorder {
     fn defines(&self, function: &str) -> bool {
         self.shared.code.defines(function)
@@ -402,7 +423,7 @@ impl Program for Recorder {
         if self.has_stopped() {
             return None;
         }
-        if let Some(answer) = self.tape.borrow().turns.get(&turn) {
+        if let Some(answer) = self.turns.borrow().get(&turn) {
             return Some(answer.clone());
         }
         self.origin.set(Origin::Turn(turn));
@@ -418,7 +439,7 @@ impl Program for Recorder {
         });
         let answer = self.ok_or_store_fault(answer)?;
         if self.keeps_tape {
-            self.tape.borrow_mut().turns.insert(turn, answer.clone());
+            self.turns.borrow_mut().insert(turn, answer.clone());
         }
         Some(answer)
     }

@@ -346,6 +346,13 @@ impl Lab {
             .pop()
     }
 
+    /// Why a command had no effect when it last applied; see [`PlacedCommand::refused`].
+    pub fn refusal(&self, id: u64) -> Option<String> {
+        let mut commands = self.timeline.commands().iter();
+        let placed = commands.rfind(|placed| placed.id.0 == id)?;
+        placed.refused.as_ref().map(ToString::to_string)
+    }
+
     /// The commands that the learner's program inserted, in the order in which they apply. They
     /// cannot be moved or removed.
     pub fn program_commands(&self) -> Vec<PlacedCommand> {

@@ -250,23 +250,21 @@ impl Session {
     /// The commands on the timelines, in the order in which they apply, with session-wide ids. If a
     /// command had no effect in any of its panes, it carries the first such pane's reason.
     pub fn commands(&self) -> Vec<PlacedCommand> {
-        let in_panes: Vec<_> = self.panes.iter().map(|pane| pane.lab.commands()).collect();
-        let refused = |placed: &Placed| {
-            let both = in_panes.iter().zip(&placed.in_panes);
-            let mut refusals = both.filter_map(|(commands, id)| {
-                let in_pane = commands.iter().find(|command| Some(command.id) == *id)?;
-                Some(in_pane.refused.clone())
-            });
-            let first = refusals.next()??;
-            refusals.all(|other| other.is_some()).then_some(first)
-        };
         let plain = |placed: &Placed| PlacedCommand {
             id: placed.id,
             at: placed.at,
             text: placed.text.clone(),
-            refused: refused(placed),
+            refused: self.refusal(placed),
         };
         self.placed.iter().map(plain).collect()
+    }
+
+    /// The first pane's reason, if a command had no effect in any of its panes.
+    fn refusal(&self, placed: &Placed) -> Option<String> {
+        let both = self.panes.iter().zip(&placed.in_panes);
+        let mut refusals = both.filter_map(|(pane, id)| Some(pane.lab.refusal((*id)?)));
+        let first = refusals.next()??;
+        refusals.all(|other| other.is_some()).then_some(first)
     }
 
     /// The log entries that a command has caused in a pane, up to the cursor.

@@ -169,8 +169,13 @@ impl Sharding {
                 .change
                 .as_ref()
                 .map_or(owned_keys, |change| &change.held[node.index()]);
-            self.census
-                .update(node, &disk.held, owned_keys, previous_keys);
+            self.census.update(
+                node,
+                world.incarnation(node.node()),
+                disk,
+                owned_keys,
+                previous_keys,
+            );
         }
         let Census { copies, placed, .. } = self.census;
         self.moved = self.census.moved;

@@ -215,6 +215,10 @@ pub struct Disk {
     pub cluster: Option<Cluster>,
     /// The keys stored here; empty on the client.
     pub held: KeySet,
+    /// How often it has been written.
+    pub writes: u64,
+    /// The key that the latest write added or removed, if it did nothing else.
+    pub written_key: Option<usize>,
 }
 
 impl Disk {
@@ -363,8 +367,20 @@ impl Process for Node {
 
 /// Writes to the disk and counts the write, so that the observer can cheaply detect a change.
 pub fn write(out: &mut Outbox<'_, Node>, change: impl FnOnce(&mut Disk)) {
-    out.write_disk(change);
+    out.write_disk(|disk| {
+        disk.writes += 1;
+        disk.written_key = None;
+        change(disk);
+    });
     out.count("disk_writes", 1);
+}
+
+/// Stores or deletes one key.
+pub fn write_key(out: &mut Outbox<'_, Node>, key: usize, is_held: bool) {
+    write(out, |disk| {
+        disk.held.set(key, is_held);
+        disk.written_key = Some(key);
+    });
 }
 
 /// Asks for the list of nodes until it is known: a storage node asks the client, a client every

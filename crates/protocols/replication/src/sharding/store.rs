@@ -6,7 +6,9 @@ use std::rc::Rc;
 use faultline_sim::{NodeId, Outbox, Span, TimerId};
 
 use super::placement::{KeyId, KeySet, Placement, StoreId};
-use super::process::{ASK_EVERY, Cluster, Handover, Message, Node, Timer, Transfer, write};
+use super::process::{
+    ASK_EVERY, Cluster, Handover, Message, Node, Timer, Transfer, write, write_key,
+};
 
 /// How long a node waits for outstanding acknowledgements before it sends those keys again.
 const RETRY_AFTER: Span = Span::from_millis(200);
@@ -71,9 +73,14 @@ impl Store {
         }
     }
 
+    /// Searches from the end, because keys are handed over from the start.
+    fn has_pending(&self) -> bool {
+        self.pending.as_slice().iter().rev().any(|word| *word != 0)
+    }
+
     /// Sets the timer for the next key, if there is one.
     fn set_timer(&mut self, out: &mut Outbox<'_, Node>) {
-        if !self.pending.is_clear() {
+        if self.has_pending() {
             let gap = out.config().settings.transfer_gap.scaled(out.slowness());
             let timer = self.timer.filter(|timer| out.reset_timer(*timer, gap));
             self.timer = timer.or_else(|| Some(out.set_timer(Timer::HandOver, gap)));
@@ -97,7 +104,7 @@ impl Store {
         let Some(Cluster { epoch, nodes }) = out.disk().cluster.clone() else {
             return;
         };
-        if self.pending.is_clear() {
+        if !self.has_pending() {
             return;
         }
         let mut unsent = self.cursor..self.pending.len();
@@ -139,7 +146,7 @@ impl Store {
             return;
         }
         if !out.disk().held.contains(key) {
-            write(out, |disk| disk.held.insert(key));
+            write_key(out, key, true);
             // Delay the repair: while keys are being handed over, fetching would only duplicate
             // them.
             self.repair_after(RETRY_AFTER, out);
@@ -209,14 +216,14 @@ impl Store {
         let is_owned_here = |cluster: &Cluster| cluster.nodes.owned[self.id.index()].contains(key);
         if out.disk().cluster.as_ref().is_some_and(is_owned_here) && !out.disk().held.contains(key)
         {
-            write(out, |disk| disk.held.insert(key));
+            write_key(out, key, true);
         }
     }
 
     fn delete(&mut self, key: usize, out: &mut Outbox<'_, Node>) {
         self.pending.remove(key);
-        write(out, |disk| disk.held.remove(key));
-        if self.pending.is_clear() {
+        write_key(out, key, false);
+        if !self.has_pending() {
             let cluster = out.disk().cluster.as_ref();
             let is_member = cluster.is_some_and(|cluster| cluster.nodes.has(self.id));
             let state = if is_member {

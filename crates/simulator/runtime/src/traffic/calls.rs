@@ -38,40 +38,67 @@ pub enum Answer<T> {
     Unknown,
 }
 
-/// Values sorted by request number. This is a deque because the oldest request is usually removed
-/// first, and in an overloaded client a vector would shift thousands of elements for each removal.
+/// Values sorted by request number. Removing one leaves a gap, because an overloaded client would
+/// otherwise shift thousands of elements for each response. Neither end is ever a gap.
 #[derive(Clone, Debug)]
-struct ByNumber<V>(VecDeque<(u32, V)>);
+struct ByNumber<V> {
+    slots: VecDeque<(u32, Option<V>)>,
+    len: usize,
+}
 
 impl<V> ByNumber<V> {
+    fn new() -> Self {
+        Self {
+            slots: VecDeque::new(),
+            len: 0,
+        }
+    }
+
     fn position(&self, number: u32) -> Result<usize, usize> {
-        self.0.binary_search_by_key(&number, |(other, _)| *other)
+        self.slots
+            .binary_search_by_key(&number, |(other, _)| *other)
     }
 
     fn insert(&mut self, number: u32, value: V) {
-        if self.0.back().is_none_or(|(last, _)| *last < number) {
-            return self.0.push_back((number, value));
+        self.len += 1;
+        if self.slots.back().is_none_or(|(last, _)| *last < number) {
+            return self.slots.push_back((number, Some(value)));
         }
         match self.position(number) {
-            Ok(position) => self.0[position].1 = value,
-            Err(position) => self.0.insert(position, (number, value)),
+            Ok(position) => {
+                self.len -= usize::from(self.slots[position].1.replace(value).is_some())
+            }
+            Err(position) => self.slots.insert(position, (number, Some(value))),
         }
     }
 
     fn get(&self, number: u32) -> Option<&V> {
-        Some(&self.0[self.position(number).ok()?].1)
+        self.slots[self.position(number).ok()?].1.as_ref()
     }
 
     fn remove(&mut self, number: u32) -> Option<V> {
-        Some(self.0.remove(self.position(number).ok()?)?.1)
+        Some(self.remove_at(self.position(number).ok()?)?.1)
     }
 
-    fn iter(&self) -> impl DoubleEndedIterator<Item = (&u32, &V)> {
-        self.0.iter().map(|(number, value)| (number, value))
+    fn remove_at(&mut self, position: usize) -> Option<(u32, V)> {
+        let (number, value) = self.slots.get_mut(position)?;
+        let removed = (*number, value.take()?);
+        self.len -= 1;
+        while let Some((_, None)) = self.slots.front() {
+            self.slots.pop_front();
+        }
+        while let Some((_, None)) = self.slots.back() {
+            self.slots.pop_back();
+        }
+        if self.slots.len() > self.len * 3 / 2 {
+            self.slots.retain(|(_, value)| value.is_some());
+        }
+        Some(removed)
     }
 
-    fn len(&self) -> usize {
-        self.0.len()
+    fn iter(&self) -> impl DoubleEndedIterator<Item = (u32, &V)> {
+        let slots = self.slots.iter();
+        slots.filter_map(|(number, value)| Some((*number, value.as_ref()?)))
     }
 }
 
@@ -98,8 +125,8 @@ impl<T> Calls<T> {
         Self {
             timeout,
             last: 0,
-            open: ByNumber(VecDeque::new()),
-            recently_expired: ByNumber(VecDeque::new()),
+            open: ByNumber::new(),
+            recently_expired: ByNumber::new(),
             is_timer_set: false,
             answered: 0,
             timed_out: 0,
@@ -162,7 +189,7 @@ impl<T> Calls<T> {
 
     /// The oldest request's deadline, on the client's clock.
     pub fn deadline(&self) -> Option<Time> {
-        let (_, (_, deadline, _)) = self.open.0.front()?;
+        let (_, (_, deadline, _)) = self.open.iter().next()?;
         Some(*deadline)
     }
 
@@ -172,10 +199,10 @@ impl<T> Calls<T> {
         if self.deadline()? > clock {
             return None;
         }
-        let (number, (sent, _, about)) = self.open.0.pop_front()?;
+        let (number, (sent, _, about)) = self.open.remove_at(0)?;
         self.timed_out += 1;
-        if self.recently_expired.len() == EXPIRED_MAX {
-            self.recently_expired.0.pop_front();
+        if self.recently_expired.len == EXPIRED_MAX {
+            self.recently_expired.remove_at(0);
         }
         self.recently_expired.insert(number, sent);
         Some(Call {
@@ -193,24 +220,24 @@ impl<T> Calls<T> {
     /// The outstanding requests, the oldest first: number, send time and the client's data.
     pub fn iter(&self) -> impl Iterator<Item = (u32, Time, &T)> {
         let open = self.open.iter();
-        open.map(|(&number, (sent, _, about))| (number, *sent, about))
+        open.map(|(number, (sent, _, about))| (number, *sent, about))
     }
 
     /// The outstanding requests with numbers above this, the latest first.
     pub fn after(&self, number: u32) -> impl Iterator<Item = (u32, &T)> {
         let open = self.open.iter().rev();
-        let open = open.map(|(&number, (.., about))| (number, about));
+        let open = open.map(|(number, (.., about))| (number, about));
         open.take_while(move |(other, _)| *other > number)
     }
 
     /// How many requests are outstanding.
     pub fn open(&self) -> usize {
-        self.open.len()
+        self.open.len
     }
 
     /// How many requests were sent.
     pub fn sent(&self) -> u64 {
-        self.answered + self.timed_out + self.open.len() as u64
+        self.answered + self.timed_out + self.open.len as u64
     }
 
     /// How many were answered in time.
@@ -227,8 +254,7 @@ impl<T> Calls<T> {
     pub fn size_bytes(&self) -> usize {
         // The buffers are about two thirds full.
         let per_request = size_of::<(u32, Time, Time, T)>() * 3 / 2;
-        self.open.len() * per_request
-            + self.recently_expired.len() * size_of::<(u32, Time)>() * 3 / 2
+        self.open.len * per_request + self.recently_expired.len * size_of::<(u32, Time)>() * 3 / 2
     }
 }
 
@@ -285,6 +311,22 @@ mod tests {
         assert_eq!(calls.answer(Time::from_secs(8), 1), Answer::Unknown);
         assert_eq!((calls.timed_out(), calls.open()), (2, 1));
         assert_eq!(calls.iter().map(|(number, ..)| number).next(), Some(3));
+    }
+
+    #[test]
+    fn calls_answered_out_of_order_leave_the_others_in_order() {
+        let mut calls = Calls::new(TIMEOUT);
+        let mut open = Vec::from_iter((0..100).map(|_| calls.send(Time::ZERO, Time::ZERO, ())));
+        for number in (0..100).map(|index| index * 37 % 100 + 1) {
+            assert_ne!(calls.answer(Time::ZERO, number), Answer::Unknown);
+            assert_eq!(calls.answer(Time::ZERO, number), Answer::Unknown);
+            open.retain(|other| *other != number);
+            assert_eq!(Vec::from_iter(calls.iter().map(|call| call.0)), open);
+            assert_eq!(
+                calls.clone().give_up(Time::ZERO + TIMEOUT).len(),
+                calls.open()
+            );
+        }
     }
 
     #[test]

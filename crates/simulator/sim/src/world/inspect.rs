@@ -142,7 +142,9 @@ impl Kernel {
 
     /// The counter with this name; 0 if it was never incremented.
     pub fn counter(&self, name: &str) -> u64 {
-        self.counters.get(name).copied().unwrap_or(0)
+        // This runs after every event, and a scan rejects most names by their length alone.
+        let found = self.counters.iter().find(|(known, _)| *known == name);
+        found.map_or(0, |(_, count)| *count)
     }
 
     /// The summaries that nodes keep through [`Outbox::sample`](crate::Outbox::sample).

@@ -48,11 +48,10 @@ impl Running {
             Activity::Sleeps(span) => return (Output::default(), elapsed >= *span),
             Activity::Prints(prints) => prints,
         };
-        let refused: Vec<String> = session
-            .commands()
-            .into_iter()
-            .filter(|command| self.commands.contains(&command.id))
-            .filter_map(|command| command.refused)
+        let placed = session.placed.iter();
+        let refused: Vec<String> = placed
+            .filter(|placed| self.commands.contains(&placed.id))
+            .filter_map(|placed| session.refusal(placed))
             .collect();
         if !refused.is_empty() {
             return (refused.join("\n").into(), true);

@@ -1,6 +1,7 @@
 //! `cargo xtask bench`: the kernel's speed beside a bare event loop, natively and in a browser, and
 //! the finished page's times for a frame, a seek, a click and a program.
 
+mod commands;
 mod lighthouse;
 mod long_runs;
 mod nodes;
@@ -70,7 +71,10 @@ pub struct Options {
     /// Measure `faultline quiz` on a thousand problems instead, and fail if it takes over a minute.
     #[arg(long, group = "command_line", conflicts_with_all = ["wasm", "page", "studio", "room"])]
     quiz: bool,
-    /// With --nodes, --long-runs or --quiz, measure this `faultline` rather than build one.
+    /// Measure the other commands instead, on a small input and on one ten times as large.
+    #[arg(long, group = "command_line", conflicts_with_all = ["wasm", "page", "studio", "room"])]
+    commands: bool,
+    /// With --nodes, --long-runs, --quiz or --commands, measure this `faultline` rather than build one.
     #[arg(long, value_name = "FILE", requires = "command_line")]
     program: Option<PathBuf>,
 }
@@ -163,6 +167,9 @@ impl Measurement {
 pub fn run(context: &Context, options: &Options) -> Result<()> {
     if let Some(systems) = &options.long_runs {
         return long_runs::run(context, systems, options.program.as_deref());
+    }
+    if options.commands {
+        return commands::run(context, options.program.as_deref());
     }
     if options.quiz {
         return quiz::run(context, options.program.as_deref());

@@ -35,7 +35,12 @@ Examples:
   faultline article 10-breaker --draft";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let (Compiled { course, .. }, selection) = args.lessons.course_and_sources()?;
+    // Only the page links to the lessons before and after.
+    let (Compiled { course, .. }, selection) = if args.html {
+        args.lessons.course_and_sources()?
+    } else {
+        args.lessons.course_around(&args.lesson)?
+    };
     args.lessons.warn_of_stray_edits();
     let lesson = lesson_named(&course, &args.lesson)?;
     let mut article = Article::new(selection.files(), lesson, &Solutions::Shown);

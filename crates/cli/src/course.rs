@@ -5,9 +5,10 @@ mod search;
 use std::path::{Path, PathBuf};
 
 use faultline_compiler::course_files::read_folder;
-use faultline_compiler::{Compiled, Selection};
+use faultline_compiler::{Compiled, Detail, Selection};
 use faultline_input::nearest::did_you_mean;
 use faultline_input::text::decode;
+use faultline_lesson::parser::folder::{GOALS, INCIDENT};
 use faultline_lesson::parser::manifest::is_old;
 use faultline_lesson::parser::{Diagnostic, Files};
 use faultline_lesson::suite::Suite;
@@ -110,15 +111,40 @@ impl LessonsFolder {
         Ok((compiled(&selection, &origin)?, selection))
     }
 
+    /// Like [`Self::course_and_sources`], but may compile only the `part` that a command needs.
+    fn part_and_sources(
+        &self,
+        part: impl FnOnce(&Selection) -> Option<Compiled>,
+    ) -> Result<(Compiled, Selection), Failure> {
+        let (selection, origin) = self.selection()?;
+        // Any other course is compiled whole, so that its problems are reported.
+        let is_built_in = self.folder().is_none() || *selection.files() == built_in()?;
+        let part = is_built_in.then(|| part(&selection)).flatten();
+        let compiled = part.map_or_else(|| compiled(&selection, &origin), Ok)?;
+        Ok((compiled, selection))
+    }
+
     /// A course that includes the lesson or protocol of this name, if there is one. It may be only
     /// an excerpt, which is faster to compile.
     fn course_with(&self, name: &str) -> Result<Compiled, Failure> {
-        let (selection, origin) = self.selection()?;
-        // Only the built-in course is excerpted. Any other is compiled whole, so that its problems
-        // are reported.
-        let is_built_in = *selection.files() == built_in()?;
-        let subset = is_built_in.then(|| excerpt(&selection, name)).flatten();
-        subset.map_or_else(|| compiled(&selection, &origin), Ok)
+        self.course_with_all(&[name])
+    }
+
+    /// Like [`Self::course_with`], for several names.
+    pub fn course_with_all(&self, names: &[&str]) -> Result<Compiled, Failure> {
+        let part = |selection: &Selection| excerpt(selection, names, Detail::Omitted);
+        Ok(self.part_and_sources(part)?.0)
+    }
+
+    /// Every lesson, of which all but the named ones may be only outlines.
+    pub fn outline_with(&self, slugs: &[&str]) -> Result<(Compiled, Selection), Failure> {
+        self.part_and_sources(|selection| excerpt(selection, slugs, Detail::Outline))
+    }
+
+    /// A course in which this lesson has its links to other lessons. If no lesson has that name, it
+    /// is the whole course.
+    pub fn course_around(&self, slug: &str) -> Result<(Compiled, Selection), Failure> {
+        self.part_and_sources(|selection| surroundings(selection, slug))
     }
 
     /// Like [`Self::course_with`], for a name that must be a lesson's. If no lesson has that name,
@@ -152,7 +178,7 @@ impl LessonsFolder {
 
     /// The lesson that `given` names: a lesson's name or link, or a story's link or file.
     pub fn single_lesson(&self, given: &str) -> Result<SingleLesson, Failure> {
-        let (compiled, sources) = self.course_and_sources()?;
+        let (compiled, sources) = self.course_around(given)?;
         let course = &compiled.course;
         self.warn_of_stray_edits();
         let address = if given.contains('#') || names_file(given) {
@@ -276,27 +302,42 @@ impl LessonsFolder {
     }
 }
 
-/// Compiles only the lesson called `name` and the lesson that defines its protocol, or, if `name`
-/// is a protocol, the lesson that defines it. Compiling the whole course would take longer than
-/// most runs.
-fn excerpt(selection: &Selection, name: &str) -> Option<Compiled> {
+/// Compiles the lessons that have these names, and the lessons that define their protocols or the
+/// protocols of these names. Compiling the `others` whole would take longer than most runs.
+fn excerpt(selection: &Selection, names: &[&str], others: Detail) -> Option<Compiled> {
     let files = selection.files();
     let system_of = |slug: &str| {
         let mut lines = files.get(&format!("{slug}/lesson.toml"))?.lines();
         lines.find_map(|line| line.strip_prefix("system = \"")?.strip_suffix('"'))
     };
-    let system = Some(system_of(name).unwrap_or(name));
-    let has_protocol = |slug: &str| files.contains_key(&format!("{slug}/{}", protocol::FILE));
-    let is_needed = |slug: &&str| *slug == name || has_protocol(slug) && system_of(slug) == system;
-    let needed = selection.slugs().into_iter().filter(is_needed);
-    let mut subset = selection.clone();
-    subset
-        .keep_only(&Vec::from_iter(needed.map(str::to_owned)))
-        .ok()?;
-    subset
-        .compile()
-        .ok()
-        .filter(|compiled| !compiled.course.lessons.is_empty())
+    let systems: Vec<_> = (names.iter())
+        .map(|name| system_of(name).unwrap_or(name))
+        .collect();
+    let defines_system = |slug: &str| {
+        files.contains_key(&format!("{slug}/{}", protocol::FILE))
+            && system_of(slug).is_some_and(|system| systems.contains(&system))
+    };
+    let detail_of = |slug: &str| {
+        if names.contains(&slug) || defines_system(slug) {
+            Detail::Whole
+        } else {
+            others
+        }
+    };
+    let compiled = selection.compile_part(&detail_of).ok();
+    compiled.filter(|compiled| !compiled.course.lessons.is_empty())
+}
+
+/// Compiles a lesson together with those that a post-mortem or a debrief links it with.
+fn surroundings(selection: &Selection, slug: &str) -> Option<Compiled> {
+    let mentions = |from: &str, to: &str| {
+        let text = |file| selection.files().get(&format!("{from}/{file}"));
+        let mut texts = [GOALS, INCIDENT].into_iter().filter_map(text);
+        texts.any(|text| text.contains(&format!("\"{to}\"")))
+    };
+    let mut slugs = Vec::from_iter(selection.slugs());
+    slugs.retain(|other| *other == slug || mentions(other, slug) || mentions(slug, other));
+    (slugs.contains(&slug)).then(|| excerpt(selection, &slugs, Detail::Omitted))?
 }
 
 /// The opening run of the lesson called `name`, or a run of that system with its defaults.
@@ -430,14 +471,32 @@ mod tests {
     fn an_excerpt_has_the_same_opening_as_the_course_and_little_else() {
         let selection = Selection::new(built_in().unwrap(), Files::new());
         for lesson in selection.compile().unwrap().course.lessons {
-            let subset = excerpt(&selection, &lesson.slug)
+            let subset = excerpt(&selection, &[&lesson.slug], Detail::Omitted)
                 .expect(&lesson.slug)
                 .course;
             assert_eq!(subset.lesson(&lesson.slug).unwrap().opening, lesson.opening);
             assert!(subset.lessons.len() <= 2, "{}", lesson.slug);
         }
-        let paxos = excerpt(&selection, "paxos").unwrap().course;
+        let paxos = excerpt(&selection, &["paxos"], Detail::Omitted)
+            .unwrap()
+            .course;
         assert_eq!(paxos.lessons[0].slug, "47-paxos");
-        assert!(excerpt(&selection, "paxso").is_none());
+        assert!(excerpt(&selection, &["paxso"], Detail::Omitted).is_none());
+    }
+
+    #[test]
+    fn outlines_and_surroundings_agree_with_the_whole_course() {
+        let selection = Selection::new(built_in().unwrap(), Files::new());
+        let whole = selection.compile().unwrap().course;
+        let outline = excerpt(&selection, &[], Detail::Outline).unwrap().course;
+        let headings = |course: &Course| {
+            let lessons = course.lessons.iter().cloned();
+            Vec::from_iter(lessons.map(|lesson| (lesson.title, lesson.track, lesson.opening)))
+        };
+        assert_eq!(headings(&outline), headings(&whole));
+        for lesson in &whole.lessons {
+            let part = surroundings(&selection, &lesson.slug).unwrap().course;
+            assert!(part.lesson(&lesson.slug) == Some(lesson), "{}", lesson.slug);
+        }
     }
 }

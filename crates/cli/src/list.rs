@@ -108,7 +108,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         }
         None => {
             args.design.params("")?;
-            let course = args.lessons.course_if_any()?;
+            let course = args.lessons.outline_with(&[])?.0.course;
             let with_defaults =
                 |system: &'static SystemInfo| (system, Values::defaults(system.params));
             let systems = course.systems().into_iter().map(with_defaults).collect();

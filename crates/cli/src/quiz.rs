@@ -83,7 +83,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             "--format qti writes a zip file; name it with --out",
         ));
     }
-    let course = args.lessons.course_if_any()?;
+    let slugs: Vec<_> = args.slugs.iter().map(String::as_str).collect();
+    let course = args.lessons.course_with_all(&slugs)?.course;
     args.lessons.warn_of_stray_edits();
     let seed = args.seed.map_or_else(secret::seed, Ok)?;
     let settings = PoolSettings {
@@ -92,7 +93,9 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         site: args.site.as_ref().map_or("", SiteAddress::as_str),
         has_pictures: args.format != Format::Json,
     };
-    let topics = topics_of(&args.slugs, &course)?;
+    // An error lists the alternatives, which takes the whole course.
+    let topics = topics_of(&args.slugs, &course)
+        .or_else(|_| topics_of(&args.slugs, &args.lessons.course_if_any()?))?;
     let kinds: Vec<_> = (topics.iter())
         .flat_map(|topic| topic.kinds.iter().map(move |kind| (topic, kind)))
         .collect();

@@ -45,8 +45,8 @@ impl Task {
     /// The course. `site --include` publishes lessons that the folder does not list, so the lesson
     /// may also be a built-in one.
     pub fn course(&self) -> Result<Course, Failure> {
-        let (mut compiled, mut sources) = self.lessons.course_and_sources()?;
         let slug = &self.lesson;
+        let (mut compiled, mut sources) = self.lessons.outline_with(&[slug])?;
         if compiled.course.lesson(slug).is_none()
             && sources.include(slug).is_ok()
             && sources.is_included(slug)

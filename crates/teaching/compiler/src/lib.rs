@@ -56,6 +56,7 @@ pub use course_file::{broker_of, title_problem, wants_no_solutions};
 pub use goals::brief::{AnswerKey, Trick};
 pub use goals::solution::{play_solution, solution_in_words, solutions_in_words};
 pub use parsed::{Compiled, Parsed};
+pub use read::Detail;
 pub use selection::Selection;
 pub use sliders::{as_shown, offered_slider, sentences_at_stops};
 pub use step_picture::StepPicture;

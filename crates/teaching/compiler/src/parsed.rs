@@ -7,7 +7,7 @@ use faultline_run::Engine;
 use crate::draft::Draft;
 use crate::edits::Applied;
 use crate::glossary::Glossary;
-use crate::read::read;
+use crate::read::{Detail, read};
 use crate::{AnswerKey, Selection, StepPicture, deeper, goals, play, sliders, suites, sweeps};
 
 /// A selection's lessons, as far as they could be read, with the positions of their parts.
@@ -54,8 +54,26 @@ impl Compiled {
 impl Selection {
     /// Parses the course, for a caller that needs more than one of [`Parsed`]'s results.
     pub fn parse(&self) -> Parsed<'_> {
+        self.parse_in_detail(&|_| Detail::Whole)
+    }
+
+    /// Compiles only as much of each lesson as the caller needs, with the whole ones first. The
+    /// course must be known to be valid, because a part of it cannot be checked.
+    ///
+    /// # Errors
+    /// Edits that need more of the course.
+    pub fn compile_part(
+        &self,
+        detail_of: &dyn Fn(&str) -> Detail,
+    ) -> Result<Compiled, Vec<Diagnostic>> {
+        let mut parsed = self.parse_in_detail(detail_of);
+        parsed.diagnostics = Diagnostics::default();
+        parsed.compile()
+    }
+
+    fn parse_in_detail(&self, detail_of: &dyn Fn(&str) -> Detail) -> Parsed<'_> {
         let mut diagnostics = Diagnostics::default();
-        let (course, drafts, glossary) = read(self, &mut diagnostics);
+        let (course, drafts, glossary) = read(self, detail_of, &mut diagnostics);
         Parsed {
             selection: self,
             edits: self.apply_edits(&course),

@@ -16,9 +16,21 @@ use crate::{
     syllabus,
 };
 
+/// How much of a lesson is read.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Detail {
+    /// Nothing, although other lessons keep their links to it.
+    Omitted,
+    /// Its title, its place in the course, its protocol and its opening run.
+    Outline,
+    /// Everything.
+    Whole,
+}
+
 /// Reads as much of the course as possible, and reports the errors in the rest.
 pub(crate) fn read<'a>(
     selection: &'a Selection,
+    detail_of: &dyn Fn(&str) -> Detail,
     diagnostics: &mut Diagnostics,
 ) -> (Course, Vec<Draft<'a>>, Glossary) {
     let files = &selection.files;
@@ -34,13 +46,19 @@ pub(crate) fn read<'a>(
         return (Course::default(), Vec::new(), glossary);
     }
     let mut drafts = Vec::new();
+    let mut outlines = Vec::new();
     let mut protocols = Vec::new();
     for folder in &folders {
+        let is_whole = match detail_of(folder.slug) {
+            Detail::Omitted => continue,
+            Detail::Outline => false,
+            Detail::Whole => true,
+        };
         let manifest = manifest::read(&folder.toml, diagnostics);
         if manifest.is_none() && manifest::is_old(folder.toml.text) {
             continue;
         }
-        let prose = prose::read(&folder.md, &slugs, diagnostics);
+        let prose = is_whole.then(|| prose::read(&folder.md, &slugs, diagnostics));
         let Some(mut manifest) = manifest else {
             continue;
         };
@@ -54,15 +72,20 @@ pub(crate) fn read<'a>(
         if !protocol::install(folder, &manifest, &mut protocols, diagnostics) {
             continue;
         }
-        let system = faultline_systems::find(manifest.system.get_ref());
-        let liveness = system.map(Checks::of).unwrap_or_default().liveness;
-        rules::check_manifest(&manifest, &tracks, &liveness, &folder.toml, diagnostics);
-        let sweeps = sweeps_file::read(folder, diagnostics);
-        rules::check_alone(&manifest, &sweeps, folder, diagnostics);
-        rules::check_code(&manifest, folder, diagnostics);
-        sliders::check_templates(&manifest, &folder.toml, diagnostics);
-        rules::check_steps_match(&manifest, &folder.toml, &prose, &folder.md, diagnostics);
-        let mut lesson = folder::assemble(folder, &manifest, prose);
+        let mut sweeps = Vec::new();
+        if let Some(prose) = &prose {
+            let system = faultline_systems::find(manifest.system.get_ref());
+            let liveness = system.map(Checks::of).unwrap_or_default().liveness;
+            rules::check_manifest(&manifest, &tracks, &liveness, &folder.toml, diagnostics);
+            sweeps = sweeps_file::read(folder, diagnostics);
+            rules::check_alone(&manifest, &sweeps, folder, diagnostics);
+            rules::check_code(&manifest, folder, diagnostics);
+            sliders::check_templates(&manifest, &folder.toml, diagnostics);
+            rules::check_steps_match(&manifest, &folder.toml, prose, &folder.md, diagnostics);
+        } else {
+            manifest.steps.get_mut().clear();
+        }
+        let mut lesson = folder::assemble(folder, &manifest, prose.unwrap_or_default());
         if lesson.duration.is_empty()
             && let Some(info) = faultline_systems::find(&lesson.opening.system)
         {
@@ -83,6 +106,11 @@ pub(crate) fn read<'a>(
             }
             lesson.code.get_or_insert_default();
         }
+        syllabus::assign_track(&mut lesson, &own_tracks, &former_tracks, selection);
+        if !is_whole {
+            outlines.push(lesson);
+            continue;
+        }
         lesson.suites = suites::read(folder, &lesson, diagnostics).into();
         let goals = goals::add_to(selection, &mut lesson, diagnostics);
         let incident = goals::incident::add_to(selection, &mut lesson, diagnostics);
@@ -98,7 +126,6 @@ pub(crate) fn read<'a>(
         sliders::assign(&manifest, &mut lesson);
         glossary.link(&mut lesson);
         selection.unlink_omitted(&mut lesson);
-        syllabus::assign_track(&mut lesson, &own_tracks, &former_tracks, selection);
         drafts.push(Draft {
             lesson,
             manifest,
@@ -113,7 +140,8 @@ pub(crate) fn read<'a>(
         });
     }
     goals::links::connect(&mut drafts);
-    let lessons: Vec<_> = drafts.iter().map(|draft| draft.lesson.clone()).collect();
+    let mut lessons: Vec<_> = drafts.iter().map(|draft| draft.lesson.clone()).collect();
+    lessons.append(&mut outlines);
     tracks.retain_mut(|track| {
         (track.order).retain(|slug| lessons.iter().any(|lesson| lesson.slug == *slug));
         lessons.iter().any(|lesson| lesson.track == track.id)

@@ -16,10 +16,10 @@ pub fn note_if_missing(suite: &Suite) {
         .iter()
         .any(|call| protocol.source.contains(call));
     if !reads_messages && !protocol.classes.iter().any(|class| class.is_fixed) {
-        eprintln!(
+        crate::failure::say(&format!(
             "note: {} has no fixed class and checks no messages, so a program that only pretends to \
              do the task can pass step {}; see \"Evidence\" in docs/protocols.md",
             suite.lesson, suite.step
-        );
+        ));
     }
 }

@@ -3,6 +3,8 @@
 use std::io;
 use std::process::ExitCode;
 
+use crate::progress::Above;
+
 /// Why a command stopped.
 #[derive(Debug, thiserror::Error)]
 pub enum Failure {
@@ -51,7 +53,7 @@ impl Failure {
 /// Writes a line to standard error. A failure is ignored, since there is nowhere to report it.
 pub fn say(line: &str) {
     use io::Write as _;
-    let _ = writeln!(io::stderr(), "{line}");
+    let _ = Above(io::stderr()).write_all(format!("{line}\n").as_bytes());
 }
 
 /// Escapes control characters, so that an argument can neither break the line nor control the

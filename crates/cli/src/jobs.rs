@@ -15,20 +15,19 @@ use std::time::Duration;
 use faultline_lesson::suite::{Options, Report, Suite, Verdict};
 use faultline_lesson::test_runner::Testing;
 use faultline_script::Coverage;
-use indicatif::{ProgressBar, ProgressStyle};
 use rayon::iter::{ParallelBridge as _, ParallelIterator as _};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::failure::Failure;
 use crate::output::json;
-use crate::{program, watchdog};
+use crate::{program, progress, watchdog};
 
 /// The hidden subcommand that runs one job.
 pub const SUBCOMMAND: &str = "__job";
 
-/// How long a single operation may take. It is generous, so that an overloaded machine does not leave
-/// a correct program undecided.
+/// How much CPU time a single operation may take. It is generous, so that a slow machine does not
+/// leave a correct program undecided.
 const OPERATION_TIME_MAX: Duration = Duration::from_secs(30);
 
 /// A unit of work that runs in a child process.
@@ -127,9 +126,7 @@ impl Parallelism {
         let pool = pool
             .build()
             .map_err(|why| Failure::Failed(why.to_string()))?;
-        let style = ProgressStyle::with_template("Testing {wide_bar} {pos}/{len}, {eta} left");
-        let bar = ProgressBar::new(jobs.len() as u64).with_style(style.expect("a valid template"));
-        bar.tick();
+        let bar = progress::bar("Testing", jobs.len());
         let run = |(index, job)| {
             let result = spawn::<W>(job).unwrap_or_else(|why| {
                 Err(Aborted::Unfinished(format!(
@@ -142,7 +139,6 @@ impl Parallelism {
         // `par_bridge` hands out one job at a time, so a slow job holds up no other.
         let mut results: Vec<_> =
             pool.install(|| jobs.iter().enumerate().par_bridge().map(run).collect());
-        bar.finish_and_clear();
         results.sort_by_key(|(index, _)| *index);
         Ok(results.into_iter().map(|(_, result)| result).collect())
     }

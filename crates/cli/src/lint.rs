@@ -13,8 +13,8 @@ use faultline_systems::text::pluralise;
 
 use crate::course::{Base, COURSE_FILE, built_in, is_course, locate, nearest_folder, stray_edits};
 use crate::failure::{Failure, one_line, say};
-use crate::program;
 use crate::site::broker_diagnostic;
+use crate::{program, progress};
 
 /// Check lesson folders for problems.
 ///
@@ -62,9 +62,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         Some(course) => unchanged(&selection, course, &built_in()?),
         None => Vec::new(),
     };
-    let should_play =
-        |slug: &str| !selection.is_included(slug) && !unchanged.iter().any(|same| same == slug);
+    let bar = progress::bar("Playing lessons", selection.slugs().len());
+    let should_play = |slug: &str| {
+        bar.inc(1);
+        !selection.is_included(slug) && !unchanged.iter().any(|same| same == slug)
+    };
     let mut diagnostics = parsed.lint(&should_play, Some(&Engine));
+    drop(bar);
     diagnostics.extend(broker_diagnostic(&selection));
     if let Some(course) = parsed.unedited() {
         diagnostics.extend(faultline_assembler::article::lint(&selection, course));

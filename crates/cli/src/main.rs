@@ -25,6 +25,7 @@ mod node;
 mod output;
 mod parallel;
 mod program;
+mod progress;
 mod quiz;
 mod repl;
 mod replay;
@@ -125,6 +126,21 @@ enum Command {
     EndNode(test::family::Family),
 }
 
+impl Command {
+    /// What the user is waiting for, if the command can be slow and shows no progress of its own.
+    fn slow_task(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::Run(_) | Self::Goal(_) => "Simulating",
+            Self::Check(_) => "Searching for a counterexample",
+            Self::History(_) => "Checking the history",
+            Self::Verify(_) => "Verifying",
+            Self::Article(_) | Self::Storyboard(_) | Self::Handout(_) => "Playing the lesson",
+            Self::Bench(_) => "Measuring",
+            _ => return None,
+        })
+    }
+}
+
 fn main() -> ExitCode {
     let mut arguments: Vec<_> = std::env::args_os().collect();
     let is_test = arguments.get(1).is_some_and(|name| name == test::NAME);
@@ -135,7 +151,8 @@ fn main() -> ExitCode {
         Ok(cli) => cli.command,
         Err(error) => return without_command(&error, is_test),
     };
-    let mut out = BufWriter::new(io::stdout().lock());
+    let mut out = BufWriter::new(progress::Above(io::stdout().lock()));
+    let spinner = command.slow_task().map(progress::spinner);
     let result = match command {
         Command::List(args) => list::command(&args, &mut out),
         Command::Run(args) => run::command(&args, &mut out),
@@ -143,7 +160,10 @@ fn main() -> ExitCode {
         Command::Batch => jobs::child::<sweep::batch::Batch>(&mut out),
         Command::Replay(args) => match args.rerun() {
             Some(code) => return code,
-            None => replay::command(&args, &mut out),
+            None => {
+                let _spinner = progress::spinner("Replaying");
+                replay::command(&args, &mut out)
+            }
         },
         Command::Check(args) => check::command(&args, &mut out),
         Command::Goal(args) => goal::command(&args, &mut out),
@@ -170,6 +190,7 @@ fn main() -> ExitCode {
         Command::EndNode(family) => return test::family::command(&family),
         Command::Node(args) => node::command(&args, &mut out),
     };
+    drop(spinner);
     // Output that was written before a failure must still be flushed.
     let flushed = out.flush().map_err(Failure::from);
     match result.and_then(|code| flushed.map(|()| code)) {

@@ -1,11 +1,12 @@
 //! Learner code on the command line: its file, and the engine that runs it.
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::env;
 use std::path::Path;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
+use cpu_time::ThreadTime;
 use faultline_lesson::Course;
 use faultline_run::{
     ErrorCause, MAX_CODE_BYTES, Panes, ProgramError, Recorded, RecordingRequest, Run, StackFrame,
@@ -18,7 +19,7 @@ use faultline_systems::{Lab, protocol, registry};
 use crate::failure::{Failure, one_line, say};
 use crate::{fallback, input, watchdog};
 
-/// How long a run's program may take, unless [`TIME_VARIABLE`] says otherwise.
+/// How much CPU time a run's program may take, unless [`TIME_VARIABLE`] says otherwise.
 pub const TIME_MAX: Duration = Duration::from_secs(10);
 const TIME_VARIABLE: &str = "FAULTLINE_TIME_LIMIT";
 /// The name in messages of a program that came with a link or a run file.
@@ -190,16 +191,29 @@ pub fn engine(name: &str) -> Python<'_> {
     }
 }
 
-/// The engine with a wall-clock limit as well, for a run that a user is waiting for.
+/// The engine with a limit on CPU time as well, for a run that a user is waiting for.
 pub fn timed_engine(name: &str) -> Result<Python<'_>, Failure> {
     let limit = time_limit()?;
     let mut engine = engine(name);
-    // Start timing at the first reading of the clock, so that waiting for runs on other threads
-    // does not count against this program.
-    let start = OnceCell::new();
-    let is_time_up = move || start.get_or_init(Instant::now).elapsed() >= limit;
-    engine.limits.clock.get_or_insert(Rc::new(is_time_up));
+    engine.limits.clock.get_or_insert(Rc::new(cpu_timer(limit)));
     Ok(engine)
+}
+
+/// Says whether this thread has used `limit` of CPU time since the first call. Time spent waiting
+/// for a core or for another thread's run does not count, so a busy machine cannot fail a program.
+fn cpu_timer(limit: Duration) -> impl Fn() -> bool {
+    let start = OnceCell::new();
+    // Reading CPU time takes a system call, so it is put off until the limit could be reached.
+    let next_reading = Cell::new(Instant::now());
+    move || {
+        let now = Instant::now();
+        if now < next_reading.get() {
+            return false;
+        }
+        let remaining = limit.saturating_sub(start.get_or_init(ThreadTime::now).elapsed());
+        next_reading.set(now + remaining);
+        remaining.is_zero()
+    }
 }
 
 fn time_limit() -> Result<Duration, Failure> {
@@ -216,4 +230,19 @@ fn time_limit() -> Result<Duration, Failure> {
 pub fn panicking_test_clock(name: &str) -> Option<Rc<dyn Fn() -> bool>> {
     let is_requested = std::env::var(PANIC_FOR_TESTS).is_ok_and(|file| file == name);
     is_requested.then(|| Rc::new(|| -> bool { panic!("{PANIC_FOR_TESTS} is set") }) as _)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_time_limit_counts_work_and_not_waiting() {
+        let limit = Duration::from_millis(100);
+        let is_time_up = cpu_timer(limit);
+        assert!(!is_time_up());
+        std::thread::sleep(2 * limit);
+        assert!(!is_time_up());
+        while !is_time_up() {}
+    }
 }

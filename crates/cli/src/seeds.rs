@@ -1,8 +1,7 @@
 //! `faultline run --seeds`: the same run over many seeds, summed up.
 
-use std::io::{self, IsTerminal, Write};
+use std::io::Write;
 use std::str::FromStr;
-use std::sync::atomic::{AtomicU64, Ordering};
 
 use faultline_experiments::sweeps::{EarlyEnds, metrics};
 use faultline_lesson::Course;
@@ -17,6 +16,7 @@ use crate::failure::Failure;
 use crate::output::seeds::{OverSeeds, Pane, Summaries};
 use crate::output::{self, Plain};
 use crate::parallel::in_parallel;
+use crate::progress;
 use crate::verdict::has_passed;
 
 /// The most seeds in one sweep. Each seed keeps a number per metric in memory until the end.
@@ -83,17 +83,17 @@ pub fn command(
         .collect();
     drop(first);
 
-    let progress = Progress::new(seeds.count(), "seeds");
+    let bar = progress::bar("Seeds", seeds.count() as usize);
     let samples = in_parallel(
         seeds.count() as usize,
         rayon::current_num_threads(),
         |index| {
             let session = execute(course, with_seed(run, seeds.from + index as u64), program)?;
-            progress.increment();
+            bar.inc(1);
             Ok::<_, Failure>((session.measure(), has_passed(&session)))
         },
     );
-    progress.clear();
+    drop(bar);
     let (samples, passed): (Vec<_>, Vec<_>) = samples?.into_iter().unzip();
 
     let panes = pane_info
@@ -133,41 +133,6 @@ fn with_seed(run: &Run, seed: u64) -> Run {
     Run {
         seed,
         ..run.clone()
-    }
-}
-
-/// A progress line on standard error, shown only if that is a terminal.
-pub struct Progress {
-    total: u64,
-    unit: &'static str,
-    done: AtomicU64,
-    is_terminal_output: bool,
-}
-
-impl Progress {
-    pub fn new(total: u64, unit: &'static str) -> Self {
-        Self {
-            total,
-            unit,
-            done: AtomicU64::new(0),
-            is_terminal_output: io::stderr().is_terminal(),
-        }
-    }
-
-    pub fn increment(&self) {
-        let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
-        let every = (self.total / 100).max(1);
-        if self.is_terminal_output && done.is_multiple_of(every) {
-            // A failure to show progress is no reason to stop.
-            let _ = write!(io::stderr(), "\r{done} of {} {}", self.total, self.unit);
-        }
-    }
-
-    /// Erases the progress line.
-    pub fn clear(&self) {
-        if self.is_terminal_output {
-            let _ = write!(io::stderr(), "\r\u{1b}[K");
-        }
     }
 }
 

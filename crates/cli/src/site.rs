@@ -9,12 +9,10 @@ mod page;
 use std::io::Write;
 use std::path::{self, Path, PathBuf};
 use std::process::ExitCode;
-use std::time::Duration;
 
 use faultline_site::live::Live;
 use faultline_site::{SiteAddress, output};
 use faultline_systems::text::pluralise;
-use indicatif::ProgressBar;
 
 pub use builder::{Builder, CourseArgs, Draft, broker_diagnostic, cache_for, maker};
 pub use cache::Purpose;
@@ -81,8 +79,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     let mut page = page.get_or_build(&Live::default())?;
     page::add_missing_source(&mut page)?;
-    let spinner = ProgressBar::new_spinner().with_message("Running the lessons' programs");
-    spinner.enable_steady_tick(Duration::from_millis(100));
+    let spinner = crate::progress::spinner("Running the lessons' programs");
     let cache = cache_for(&page);
     let built = builder
         .draft(&page, &cache, &selection, &compiled)
@@ -90,7 +87,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             let generated = draft.assembly.complete(maker(&cache));
             (draft, generated)
         });
-    spinner.finish_and_clear();
+    drop(spinner);
     let (Draft { mut site, assembly }, (files, failures)) = built?;
     site.replace_articles(files);
     for warning in assembly.warnings().iter().chain(&failures) {

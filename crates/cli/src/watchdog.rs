@@ -1,13 +1,18 @@
 //! Ends the process when a learner's program is stuck in one operation that nothing can interrupt.
+//!
+//! Its limits count CPU time, because a busy machine or a suspended process is not the program's
+//! fault.
 
 use std::sync::OnceLock;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use std::{process, thread};
 
+use cpu_time::ProcessTime;
 use faultline_script::backstop;
 
 use crate::failure::{one_line, say};
 use crate::program::TIME_MAX;
+use crate::progress;
 
 /// The message for a program that is stuck.
 pub const STUCK: &str = "a single operation exceeded the time limit";
@@ -33,7 +38,7 @@ pub fn start(name: &str, exit_code: i32) {
     start_for(Recipient::User { name, exit_code }, TIME_MAX);
 }
 
-/// Like [`start`], for a job's process, allowing a single operation this much time.
+/// Like [`start`], for a job's process, allowing a single operation this much CPU time.
 pub fn start_in_child(time_limit: Duration) {
     start_for(Recipient::Parent, time_limit);
 }
@@ -47,13 +52,13 @@ fn start_for(recipient: Recipient, time_limit: Duration) {
 
 fn watch(time_limit: Duration) {
     let mut last = None;
-    let mut since = Instant::now();
+    let mut since = ProcessTime::now();
     loop {
         thread::sleep(Duration::from_millis(500));
         let heartbeat = backstop::heartbeat();
         if heartbeat.is_none() || heartbeat != last {
             last = heartbeat;
-            since = Instant::now();
+            since = ProcessTime::now();
         } else if since.elapsed() > time_limit {
             fail(EXIT_STUCK, 1, &format!("stopped: {STUCK}"));
         }
@@ -68,5 +73,6 @@ fn fail(code_for_parent: i32, line: u32, message: &str) -> ! {
         _ => (format!("line {line}: {message}"), code_for_parent),
     };
     say(&one_line(&report));
+    progress::erase();
     process::exit(exit_code)
 }

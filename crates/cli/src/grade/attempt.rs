@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::time::Duration;
 use std::{process, thread};
 
+use cpu_time::ProcessTime;
 use faultline_lesson::Course;
 use faultline_lesson::goals::{Board, Goal, Kind, Mark};
 use faultline_lesson::incident::Incident;
@@ -21,9 +22,9 @@ use crate::lint::Engine;
 
 /// The hidden subcommand that replays one attempt.
 pub const SUBCOMMAND: &str = "__attempt";
-/// The wall-clock limit on a replay. The limits on steps and events normally end it much sooner,
+/// The limit on a replay's CPU time. The limits on steps and events normally end it much sooner,
 /// unless a link has found a way around them.
-const DEADLINE: Duration = Duration::from_secs(300);
+const REPLAY_TIME_MAX: Duration = Duration::from_secs(300);
 
 /// The runs in one hand-in, and the goals at which they may be attempts.
 #[derive(Deserialize, Serialize)]
@@ -163,7 +164,10 @@ impl Work for Attempt {
 
     fn perform(self) -> Result<Self::Report, Failure> {
         thread::spawn(|| {
-            thread::sleep(DEADLINE);
+            let start = ProcessTime::now();
+            while start.elapsed() < REPLAY_TIME_MAX {
+                thread::sleep(Duration::from_secs(1));
+            }
             say("the replay exceeded the time limit");
             process::exit(1);
         });

@@ -7,11 +7,12 @@ use faultline_session::attempts::practice::{Problem, survey};
 use faultline_sim::{Fingerprint, Purpose, Stream};
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
-use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
+use indicatif::ProgressBar;
 use rayon::prelude::*;
 
 use crate::failure::Failure;
 use crate::parallel::in_parallel;
+use crate::progress;
 
 /// The size of the stage in a picture. Printed across a sheet of paper, its labels are about as
 /// large as a footnote.
@@ -77,13 +78,13 @@ impl PoolSettings<'_> {
     /// A pool for each kind.
     pub fn generate_pools(&self, kinds: &[(&Topic, &Kind)]) -> Result<Vec<Pool>, Failure> {
         let count = kinds.len() * self.variants;
-        let bar = progress_bar("Drawing problems", count);
+        let bar = progress::bar("Drawing problems", count);
         let generate = |job: usize| self.generate_pool(kinds[job].0, kinds[job].1, &bar);
         let generated = in_parallel(kinds.len(), rayon::current_num_threads(), generate)?;
         drop(bar);
         let (mut pools, stages): (Vec<Pool>, Vec<Vec<Snapshot>>) = generated.into_iter().unzip();
         if self.has_pictures {
-            let bar = progress_bar("Painting pictures", count);
+            let bar = progress::bar("Painting pictures", count);
             let items = pools.iter_mut().flat_map(|pool| &mut pool.items);
             let jobs: Vec<_> = items.zip(stages.into_iter().flatten()).collect();
             jobs.into_par_iter().for_each(|(item, stage)| {
@@ -179,13 +180,4 @@ fn seeds(seed: u64, lesson: &str, kind: &str) -> impl Iterator<Item = u64> + use
     name.text(&format!("{lesson}.{kind}"));
     let mut random = Stream::derive(seed, Purpose::Workload, name.value());
     std::iter::repeat_with(move || random.range(1, MAX_SEED))
-}
-
-/// A progress bar, which is visible only if standard error is a terminal.
-fn progress_bar(task: &'static str, count: usize) -> ProgressBar {
-    let style = ProgressStyle::with_template("{msg} {wide_bar} {pos}/{len}, {eta} left");
-    ProgressBar::new(count as u64)
-        .with_style(style.expect("a valid template"))
-        .with_message(task)
-        .with_finish(ProgressFinish::AndClear)
 }

@@ -12,7 +12,7 @@ use crate::execute::execute;
 use crate::failure::Failure;
 use crate::jobs::{self, Aborted, Work};
 use crate::parallel::in_parallel;
-use crate::seeds::Progress;
+use crate::progress;
 
 /// The hidden subcommand that performs one batch.
 pub const SUBCOMMAND: &str = "__sweep";
@@ -75,7 +75,7 @@ pub fn perform_all(
         run: curves.run(run),
         metric: curves.metric_of(run).to_owned(),
     };
-    let progress = Progress::new(count as u64, "runs");
+    let bar = progress::bar("Simulating", count);
     let reports = in_parallel(count.div_ceil(size), threads, |index| {
         let batch = Batch {
             system: system.name.to_owned(),
@@ -88,10 +88,10 @@ pub fn perform_all(
         } else {
             batch.run_in_this_process()
         };
-        batch.points.iter().for_each(|_| progress.increment());
+        bar.inc(batch.points.len() as u64);
         report
     });
-    progress.clear();
+    drop(bar);
     for (run, result) in reports?.into_iter().flatten().enumerate() {
         let number = |(name, bits)| (name, Number::Float(f64::from_bits(bits)));
         let numbers = Numbers {

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use faultline_sim::Time;
 use faultline_systems::stdio::Progress;
 use faultline_systems::text::grouped;
-use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
+use indicatif::ProgressBar;
 
 use crate::failure::{one_line, say};
 
@@ -20,13 +20,8 @@ pub struct StatusLine {
 
 impl StatusLine {
     pub fn new() -> Self {
-        let style = ProgressStyle::with_template("{spinner} {wide_msg}").expect("a valid template");
-        let bar = ProgressBar::new_spinner()
-            .with_style(style)
-            .with_finish(ProgressFinish::AndClear);
-        bar.enable_steady_tick(Duration::from_millis(100));
         Self {
-            bar,
+            bar: crate::progress::spinner(""),
             last_logged: Mutex::new(Instant::now()),
         }
     }
@@ -48,7 +43,7 @@ impl StatusLine {
 
     /// Writes a permanent line above the status line.
     pub fn print(&self, line: &str) {
-        self.bar.suspend(|| say(&one_line(line)));
+        say(&one_line(line));
     }
 }
 

@@ -4,7 +4,7 @@
 //! fault.
 
 use std::sync::OnceLock;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use std::{process, thread};
 
 use cpu_time::ProcessTime;
@@ -52,14 +52,16 @@ fn start_for(recipient: Recipient, time_limit: Duration) {
 
 fn watch(time_limit: Duration) {
     let mut last = None;
-    let mut since = ProcessTime::now();
+    // The process's CPU time is that of all its threads, so the wall clock must agree with it.
+    let now = || (ProcessTime::now(), Instant::now());
+    let mut since = now();
     loop {
         thread::sleep(Duration::from_millis(500));
         let heartbeat = backstop::heartbeat();
         if heartbeat.is_none() || heartbeat != last {
             last = heartbeat;
-            since = ProcessTime::now();
-        } else if since.elapsed() > time_limit {
+            since = now();
+        } else if since.0.elapsed().min(since.1.elapsed()) > time_limit {
             fail(EXIT_STUCK, 1, &format!("stopped: {STUCK}"));
         }
     }

@@ -12,6 +12,7 @@ pub mod linked;
 mod list;
 mod options;
 mod preview;
+mod queue;
 mod scene;
 mod screen;
 mod share;

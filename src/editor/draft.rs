@@ -250,6 +250,20 @@ impl Draft {
         }
     }
 
+    /// Saves the changes that are still queued, as the page closes.
+    pub fn save_queued(&self, source: &Source) {
+        let changes = super::queue::take();
+        if changes.is_empty() {
+            return;
+        }
+        let mut editor = Editor::new(&source.original, self.editor.edits().clone());
+        editor.select(self.editor.selected().clone());
+        changes.into_iter().for_each(|change| change(&mut editor));
+        let file = editor.edits().to_text();
+        // It is too late to report a failure.
+        let _ = Saved::save(&Local, self.saved.as_ref(), file, dom::now_ms());
+    }
+
     /// Saves a copy from a file or a link as it arrived, unless the browser has it already.
     fn import(&mut self) {
         if let Some(origin) = self.opened_by.filter(|_| self.saved.is_none()) {

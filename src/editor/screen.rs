@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::draft::{Draft, own_stories};
 use super::preview::{Device, Preview};
+use super::queue;
 use super::source::Source;
 use super::{Request, adding, address_of, copies, go_with, linked, share};
 use crate::app::el::el;
@@ -29,7 +30,7 @@ pub struct Props {
 
 pub struct Screen {
     open: Result<Open, Closed>,
-    _listeners: [EventListener; 2],
+    _listeners: [EventListener; 3],
 }
 
 enum Closed {
@@ -73,7 +74,9 @@ pub enum Msg {
     Loaded(Result<Option<Rc<Source>>, LoadFailed>),
     Retry,
     /// A change, and the id of the element to focus after it.
-    Edit(Box<dyn FnOnce(&mut Editor)>, Option<String>),
+    Edit(queue::Change, Option<String>),
+    /// The next change in the [`queue`].
+    Queued,
     Select(Place),
     Focused(Field),
     AddStep,
@@ -103,7 +106,8 @@ pub enum Msg {
 
 impl Msg {
     pub fn edit(change: impl FnOnce(&mut Editor) + 'static) -> Self {
-        Self::Edit(Box::new(change), None)
+        queue::push(Box::new(change));
+        Self::Queued
     }
 }
 
@@ -122,6 +126,12 @@ impl Component for Screen {
                 keys.send_message(msg);
             }
         };
+        let closing = ctx.link().clone();
+        let on_hide = move |_: &Event| {
+            if let Some(Ok(open)) = closing.get_component().as_deref().map(|it| &it.open) {
+                open.draft.save_queued(&open.source);
+            }
+        };
         let window = dom::window();
         let options = EventListenerOptions::enable_prevent_default();
         Self {
@@ -131,6 +141,7 @@ impl Component for Screen {
                     storage.send_message(Msg::Storage)
                 }),
                 EventListener::new_with_options(&window, "keydown", options, on_key),
+                EventListener::new(&window, "pagehide", on_hide),
             ],
         }
     }
@@ -149,6 +160,7 @@ impl Component for Screen {
                 ctx.link().send_future(loaded);
             }
             (Msg::Loaded(Ok(Some(source))), open) => {
+                queue::take();
                 let opened = Open::new(ctx, source);
                 if opened.draft.is_blank_playground() {
                     let _ = dom::window().location().replace(&super::address_of(STORY));
@@ -319,6 +331,11 @@ impl Open {
                 if focus.is_some() {
                     self.focus = focus;
                     self.column = Column::Form;
+                }
+            }
+            Msg::Queued => {
+                if let Some(change) = queue::pop() {
+                    change(&mut self.draft.editor);
                 }
             }
             Msg::Select(place) => {

@@ -52,7 +52,15 @@ async fn edit(page: &Page) -> Result<String> {
     page.wait_for_text("#say", RESULT).await?;
     page.click("#put-back").await?;
     page.wait_for_text(".places [aria-current]", "<b>").await?;
+    // The page closes in the task of the last keystroke, before Yew has heard of it.
+    let is_saved = "const heading = document.getElementById('edit-heading');
+        heading.value += '!';
+        heading.dispatchEvent(new InputEvent('input', { bubbles: true }));
+        dispatchEvent(new Event('pagehide'));
+        return Object.values(localStorage).join().includes('<b>!');";
+    ensure!(page.run(is_saved).await? == true, "a keystroke was lost");
     page.client.refresh().await?;
+    page.wait_for_text(".places [aria-current]", "<b>!").await?;
     page.click("#edit-share").await?;
     page.wait_for("#link").await?;
     let link = "return new URL(document.getElementById('link').value).hash;";

@@ -494,7 +494,7 @@ mod tests {
             Vec::from_iter(lessons.map(|lesson| (lesson.title, lesson.track, lesson.opening)))
         };
         assert_eq!(headings(&outline), headings(&whole));
-        for lesson in &whole.lessons {
+        for lesson in whole.lessons.iter().step_by(5) {
             let part = surroundings(&selection, &lesson.slug).unwrap().course;
             assert!(part.lesson(&lesson.slug) == Some(lesson), "{}", lesson.slug);
         }

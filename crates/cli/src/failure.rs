@@ -3,7 +3,7 @@
 use std::io;
 use std::process::ExitCode;
 
-use crate::progress::Above;
+use crate::progress;
 
 /// Why a command stopped.
 #[derive(Debug, thiserror::Error)]
@@ -53,7 +53,7 @@ impl Failure {
 /// Writes a line to standard error. A failure is ignored, since there is nowhere to report it.
 pub fn say(line: &str) {
     use io::Write as _;
-    let _ = Above(io::stderr()).write_all(format!("{line}\n").as_bytes());
+    let _ = progress::suspend(|| writeln!(io::stderr(), "{line}"));
 }
 
 /// Escapes control characters, so that an argument can neither break the line nor control the

@@ -130,7 +130,7 @@ impl Command {
     /// What the user is waiting for, if the command can be slow and shows no progress of its own.
     fn slow_task(&self) -> Option<&'static str> {
         Some(match self {
-            Self::Run(_) | Self::Goal(_) => "Simulating",
+            Self::Run(_) | Self::Replay(_) | Self::Goal(_) => "Simulating",
             Self::Check(_) => "Searching for a counterexample",
             Self::History(_) => "Checking the history",
             Self::Verify(_) => "Verifying",
@@ -151,20 +151,21 @@ fn main() -> ExitCode {
         Ok(cli) => cli.command,
         Err(error) => return without_command(&error, is_test),
     };
-    let mut out = BufWriter::new(progress::Above(io::stdout().lock()));
-    let spinner = command.slow_task().map(progress::spinner);
+    if let Command::Replay(args) = &command
+        && let Some(code) = args.rerun()
+    {
+        return code;
+    }
+    let mut out = BufWriter::new(progress::Awaited {
+        stream: io::stdout().lock(),
+        spinner: command.slow_task().map(progress::spinner),
+    });
     let result = match command {
         Command::List(args) => list::command(&args, &mut out),
         Command::Run(args) => run::command(&args, &mut out),
         Command::Sweep(args) => sweep::command(&args, &mut out),
         Command::Batch => jobs::child::<sweep::batch::Batch>(&mut out),
-        Command::Replay(args) => match args.rerun() {
-            Some(code) => return code,
-            None => {
-                let _spinner = progress::spinner("Replaying");
-                replay::command(&args, &mut out)
-            }
-        },
+        Command::Replay(args) => replay::command(&args, &mut out),
         Command::Check(args) => check::command(&args, &mut out),
         Command::Goal(args) => goal::command(&args, &mut out),
         Command::Grade(args) => grade::command(&args, &mut out),
@@ -190,7 +191,6 @@ fn main() -> ExitCode {
         Command::EndNode(family) => return test::family::command(&family),
         Command::Node(args) => node::command(&args, &mut out),
     };
-    drop(spinner);
     // Output that was written before a failure must still be flushed.
     let flushed = out.flush().map_err(Failure::from);
     match result.and_then(|code| flushed.map(|()| code)) {

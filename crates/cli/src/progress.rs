@@ -40,15 +40,34 @@ pub fn erase() {
     let _ = SHOWN.clear();
 }
 
-/// A stream whose lines appear above the progress.
-pub struct Above<W>(pub W);
+/// Hides the progress while `print` writes whole lines.
+pub fn suspend<R>(print: impl FnOnce() -> R) -> R {
+    SHOWN.suspend(print)
+}
 
-impl<W: Write> Write for Above<W> {
+/// A stream whose first output ends a spinner, which would otherwise erase an unfinished line or
+/// draw over a pager.
+pub struct Awaited<W> {
+    pub stream: W,
+    pub spinner: Option<ProgressBar>,
+}
+
+impl<W: Write> Write for Awaited<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        SHOWN.suspend(|| self.0.write(bytes))
+        self.end_spinner();
+        self.stream.write(bytes)
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        SHOWN.suspend(|| self.0.flush())
+        self.end_spinner();
+        self.stream.flush()
+    }
+}
+
+impl<W> Awaited<W> {
+    fn end_spinner(&mut self) {
+        if let Some(spinner) = self.spinner.take() {
+            spinner.finish_and_clear();
+        }
     }
 }

@@ -19,7 +19,7 @@ const FOLDER = /^[0-9a-f]{12}\//;
 const PATHS = new Map(Object.keys(FILES).map((path) => [placeOf(path), path]));
 
 // Files that any lesson may need on its way to the end, apart from the program's parts.
-const COMMON = /^(app\.bin|[\w-]+\.(js|json|svg|webmanifest)|(goal|page|room|shared|sweep)\/.*|course\/(glossary|index|outline|systems)\.bin|course\/titles\.json)$/;
+const COMMON = /^(app\.bin|[\w-]+\.(js|json|svg|webmanifest)|(goal|page|room|shared|sweep|tools)\/.*|course\/(glossary|index|outline|systems)\.bin|course\/titles\.json)$/;
 // Learners never need the editor of lessons, so even the whole course leaves it out until it is opened.
 const EDITOR = /^(editor\/|editor\.bin$|story_folder\.bin$)/;
 // Each feature is kept complete once the first of its parts, or a file that `opens` it, has been

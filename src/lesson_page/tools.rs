@@ -14,7 +14,7 @@ use faultline_page::{LessonState, Message};
 use faultline_run::Panes;
 use faultline_saved_work::progress::Progress;
 use faultline_sim::Time;
-use futures_util::future::join;
+use futures_util::future::join3;
 use web_sys::{File, Window};
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ use super::{
 use crate::app::handover::Handover;
 use crate::app::part::Lazy;
 use crate::app::{Site, dom, progress_dialog};
-use crate::content::{LessonRef, LoadFailed};
+use crate::content::{LessonRef, LoadFailed, hashes, load_style};
 use crate::lazy::lazy;
 use crate::sweep::StagedChart;
 use crate::workspace::code::CodeState;
@@ -140,8 +140,9 @@ static TOOLS: Tools = Tools {
 
 /// Loads the tools, unless that has been done.
 pub async fn load() -> Result<&'static Tools, LoadFailed> {
-    let (tools, hashes) = join(load_tools(), crate::content::hashes::stop_deferring()).await;
-    hashes.and(tools)
+    let style = load_style("tools/style.css");
+    let (tools, hashes, style) = join3(load_tools(), hashes::stop_deferring(), style).await;
+    hashes.and(style).and(tools)
 }
 
 lazy! { tools:

@@ -55,9 +55,10 @@ const LESSONS: Sources = &[
 const BASE: Sources = &[files!["course.toml", "glossary.toml"]];
 
 /// Each style sheet's id in the page, and its path in the repository.
-const STYLES: [(&str, &str); 3] = [
+const STYLES: [(&str, &str); 4] = [
     ("page/style.css", "/static/page/style.css"),
     ("goal/style.css", "/static/goal/style.css"),
+    ("tools/style.css", "/static/tools/style.css"),
     ("stage.css", "/tests/components/support/stage.css"),
 ];
 

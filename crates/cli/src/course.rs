@@ -185,6 +185,7 @@ impl LessonsFolder {
             match Source::read(given, self)? {
                 Source::Link(link) => Address::parse(&link).map_err(Failure::refused)?,
                 Source::RunFile(saved) => Address::lesson(saved.run.name()),
+                Source::Edits(edits) => return self.edited_lesson(*edits, &compiled, sources),
                 Source::StoryZip(story) => {
                     Address::of_story(&story.slug(), &story, false).map_err(Failure::refused)?
                 }
@@ -204,12 +205,7 @@ impl LessonsFolder {
             None => Edits::in_address(&address).map_err(Failure::refused)?,
         };
         if let Some(edits) = linked {
-            let lesson = self.with_linked_edits(&edits, compiled.unedited(), &sources)?;
-            return Ok(SingleLesson {
-                course: Course::of(lesson),
-                sources,
-                linked_edits: Some(edits),
-            });
+            return self.edited_lesson(edits, &compiled, sources);
         }
         let mut standalone = None;
         if let Some(story) = address.saved_story().map_err(Failure::refused)? {
@@ -232,6 +228,21 @@ impl LessonsFolder {
             course: Course::of(lesson),
             sources,
             linked_edits: None,
+        })
+    }
+
+    /// The copy or the story that a link or a file holds.
+    pub fn edited_lesson(
+        &self,
+        edits: Edits,
+        compiled: &Compiled,
+        sources: Selection,
+    ) -> Result<SingleLesson, Failure> {
+        let lesson = self.with_linked_edits(&edits, compiled.unedited(), &sources)?;
+        Ok(SingleLesson {
+            course: Course::of(lesson),
+            sources,
+            linked_edits: Some(edits),
         })
     }
 

@@ -27,8 +27,8 @@ pub const CSS: &str = include_str!("../../../static/page/handout.css");
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A lesson (see `faultline list`) or a story: its link, a text file containing the link, or
-    /// its zip file.
+    /// A lesson (see `faultline list`) or a story: its file, its link, a text file containing the
+    /// link, or its zip file.
     lesson: String,
     /// The output format.
     #[arg(long, default_value = "html", value_parser = ["html"])]

@@ -4,9 +4,10 @@ use std::path::Path;
 
 use faultline_run::format::run_file::MAX_FILE_BYTES;
 use faultline_run::{LinkError, SavedRun, link_in};
+use faultline_saved_work::edits::Edits;
 use faultline_session::sharing::{Address, MAX_ARCHIVE_BYTES, Story};
 
-use crate::course::LessonsFolder;
+use crate::course::{LessonsFolder, SingleLesson};
 use crate::failure::Failure;
 use crate::input;
 
@@ -15,13 +16,14 @@ pub enum Source {
     Link(String),
     RunFile(SavedRun),
     StoryZip(Story),
+    Edits(Box<Edits>),
 }
 
 /// Whether an argument names a file. Lessons, systems and links never have these extensions, and
 /// a file without a dot or a slash must not hide a lesson or system of the same name.
 pub fn names_file(given: &str) -> bool {
     given == input::STDIN
-        || ["json", "txt", "zip"]
+        || ["json", "toml", "txt", "zip"]
             .iter()
             .any(|extension| has_extension(given, extension))
         || given.contains(['.', '/', '\\']) && Path::new(given).is_file()
@@ -48,6 +50,10 @@ impl Source {
             return story.map(Self::StoryZip).map_err(refused);
         }
         let text = input::text(path, "a run file", MAX_FILE_BYTES).map_err(refused)?;
+        if has_extension(given, "toml") {
+            let edits = Edits::from_text(&text).map_err(|why| refused(why.to_string()))?;
+            return Ok(Self::Edits(Box::new(edits)));
+        }
         if let Some(link) = link_in(&text) {
             return Ok(Self::Link(link.to_owned()));
         }
@@ -59,7 +65,15 @@ impl Source {
     /// The saved run. For a story, this is the run of `step`, counted from 1, or by default of the
     /// last step.
     pub fn run(self, step: Option<usize>, lessons: &LessonsFolder) -> Result<SavedRun, Failure> {
+        let moment_of = |single: SingleLesson| {
+            let lesson = &single.course.lessons[0];
+            Ok(lesson.moment(index_of(step, lesson.steps.len())?).into())
+        };
         let (run, story) = match self {
+            Self::Edits(edits) => {
+                let (compiled, sources) = lessons.course_and_sources()?;
+                return moment_of(lessons.edited_lesson(*edits, &compiled, sources)?);
+            }
             Self::RunFile(saved) => (Ok(saved), None),
             Self::StoryZip(story) => (Err(LinkError::NoRun), Some(story)),
             Self::Link(link) => {
@@ -69,10 +83,7 @@ impl Source {
                 }
                 let address = Address::parse(&link).unwrap_or_default();
                 if address.edits().is_some() {
-                    let course = lessons.single_lesson(&link)?.course;
-                    let lesson = &course.lessons[0];
-                    let index = index_of(step, lesson.steps.len())?;
-                    return Ok(lesson.moment(index).into());
+                    return moment_of(lessons.single_lesson(&link)?);
                 }
                 (run, address.saved_story().map_err(Failure::refused)?)
             }

@@ -28,8 +28,8 @@ use crate::{handout, program, story};
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A lesson (see `faultline list`) or a story: its link, a text file containing the link, or
-    /// its zip file.
+    /// A lesson (see `faultline list`) or a story: its file, its link, a text file containing the
+    /// link, or its zip file.
     lesson: String,
     /// The width of each stage, in pixels.
     #[arg(long, default_value_t = 1352, value_parser = clap::value_parser!(u16).range(200..=8000))]

@@ -41,6 +41,19 @@ fn every_step_of_a_story_is_printed_with_its_picture() {
     assert!(reply.out.contains("  servers = 2: "), "{reply:?}");
 }
 
+#[test]
+fn a_storys_file_is_printed_and_replayed_like_its_link() {
+    let scratch = Scratch::new("story-file");
+    scratch.write("talk.toml", SAMPLE);
+    let address = Edits::from_text(SAMPLE).unwrap().to_address().unwrap();
+    scratch.write("link.txt", address.to_string());
+    for command in ["handout", "replay --step 3"] {
+        let [file, link] = ["talk.toml", "link.txt"]
+            .map(|given| succeeds(scratch.call(&format!("{command} {given}"))).out);
+        assert_eq!(file, link, "{command}");
+    }
+}
+
 /// Publishes a story whose earlier run, and then whose own run, has a solution to a private lesson.
 fn assert_is_withheld(scratch: &Scratch, slug: &str, system: &str, [starter, solution]: [&str; 2]) {
     let write = |run: &str, before: &str| {

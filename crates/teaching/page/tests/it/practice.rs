@@ -273,7 +273,8 @@ fn after_a_vote_every_way_onward_skips_to_the_answer_before_another_problem_is_d
             if has_ballot {
                 tab.press("1");
             }
-            tab.press("Shift+Enter").wait(700);
+            // A press that comes sooner is taken for a double click.
+            tab.press("Shift+Enter").wait(900);
             assert_eq!(practice(&tab).main_button(&tab.state), Some("Skip ahead"));
 
             tab.send(press).wait(100);

@@ -96,7 +96,8 @@ fn the_speaker_drives_and_alone_knows_the_answer() {
 
 #[test]
 fn a_playground_shows_both_pictures_in_smaller_type_only_once_that_is_chosen() {
-    let mut tab = Tab::present("#/rate-limit");
+    let mut tab = Tab::paused("#/rate-limit");
+    tab.press("f");
     let shown = |tab: &Tab| tab.state.stage_view().shown(tab.state.playback());
     let resized = |can_shrink| Message::Resized {
         has_room: false,
@@ -107,6 +108,9 @@ fn a_playground_shows_both_pictures_in_smaller_type_only_once_that_is_chosen() {
     assert_eq!(shown(&tab), Shown::Both);
 
     let question = &questions("rate-limit")[0];
-    assert_eq!(shown(tab.send(Intent::Ask(question)).rest()), Shown::Both);
+    assert_eq!(
+        shown(tab.send(Intent::Ask(question)).wait(1_000)),
+        Shown::Both
+    );
     assert_ne!(shown(tab.send(resized(false))), Shown::Both);
 }

@@ -217,7 +217,7 @@ fn a_lessons_moments_keep_their_words_and_play_into_one_another() {
     let mut tab = open(&story_of([&first, &later, &ring, &slid]));
     assert_eq!((tab.heading(), tab.text()), (first.heading(), first.text()));
     assert_eq!(tab.moment(), first.moment());
-    assert!(tab.press("Enter").is_playing());
+    assert!(tab.send(Message::Answer(0)).is_playing());
     assert_eq!((tab.rest().moment(), tab.step()), (later.moment(), 2));
     tab.press("Enter").rest();
     assert_eq!((tab.moment(), tab.text()), (ring.moment(), ring.text()));
@@ -371,7 +371,8 @@ fn a_new_run_replaces_the_pages_heading_and_can_be_undone() {
     let mut editor = story_of([&first]);
     let added = editor.edits().clone();
     assert!(!editor.restage(&captured(&second)));
-    assert_eq!(open(&editor).heading(), second.heading());
+    let title = second.state.question().unwrap().title();
+    assert_eq!(open(&editor).heading(), title);
     editor.undo();
     assert_eq!(*editor.edits(), added);
 
@@ -391,8 +392,9 @@ fn a_question_says_that_it_shows_the_earlier_run_and_may_be_its_heading() {
     assert_eq!(editor.edited().problems, []);
     let mut tab = open(&editor);
     assert_eq!(tab.heading(), "Before the change");
-    assert_says(tab.text(), &source.heading());
-    assert_eq!(tab.press("f PageDown").rest().heading(), source.heading());
+    let title = source.state.question().unwrap().title();
+    assert_eq!(tab.text(), title);
+    assert_eq!(tab.send(Message::Answer(1)).rest().heading(), title);
 }
 
 #[test]

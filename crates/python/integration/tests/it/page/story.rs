@@ -45,8 +45,11 @@ fn lesson() -> Lesson {
     copy_of(&STORY).lesson
 }
 
+/// A step's words and its moment.
+type Shown = (String, (u64, u64));
+
 /// Presents every step and goes back again. Returns what each showed, and whether any waited.
-fn present(is_recorded_ahead: bool) -> (Vec<(String, (u64, u64))>, bool) {
+fn present(is_recorded_ahead: bool) -> (Vec<Shown>, bool) {
     let mut tab = Tab::present(&STORY.to_address().unwrap().to_string());
     if is_recorded_ahead {
         tab.environment.recorded_ahead =

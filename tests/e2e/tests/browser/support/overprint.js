@@ -29,6 +29,16 @@ window.overprints = () => {
     return boxes.filter(hasArea);
   }
 
+  /** Whether an element is on an opaque heading, beneath which the other one scrolls out of sight. */
+  function staysAbove(element, other) {
+    for (let outer = element; outer !== document.body; outer = outer.parentElement) {
+      const { position, backgroundColor } = getComputedStyle(outer);
+      if (position !== "sticky" || !backgroundColor.startsWith("rgb(")) continue;
+      return !outer.contains(other) && outer.closest("#column")?.contains(other);
+    }
+    return false;
+  }
+
   function lines(text) {
     const range = document.createRange();
     range.selectNodeContents(text);
@@ -65,7 +75,7 @@ window.overprints = () => {
       // A picture's own labels lie on it, as a button's do.
       const isOwn = other.element.contains(mark.element) || [mark, other].every(({ element }) => element.closest("#stages"));
       const overlaps = mark.boxes.some((box) => other.boxes.some((earlier) => hasArea(intersection(box, earlier))));
-      if (overlaps && !isOwn) faults.push(`${mark.name} overprints ${other.name}`);
+      if (overlaps && !isOwn && !staysAbove(other.element, mark.element)) faults.push(`${mark.name} overprints ${other.name}`);
     }
   }
   return [...new Set(faults)];

@@ -23,7 +23,7 @@ pub enum Source {
 /// a file without a dot or a slash must not hide a lesson or system of the same name.
 pub fn names_file(given: &str) -> bool {
     given == input::STDIN
-        || ["json", "toml", "txt", "zip"]
+        || ["json", "txt", "zip"]
             .iter()
             .any(|extension| has_extension(given, extension))
         || given.contains(['.', '/', '\\']) && Path::new(given).is_file()
@@ -50,7 +50,8 @@ impl Source {
             return story.map(Self::StoryZip).map_err(refused);
         }
         let text = input::text(path, "a run file", MAX_FILE_BYTES).map_err(refused)?;
-        if has_extension(given, "toml") {
+        // A browser numbers a second download, as in "talk.edits (1).toml".
+        if given.contains(".edits") && has_extension(given, "toml") {
             let edits = Edits::from_text(&text).map_err(|why| refused(why.to_string()))?;
             return Ok(Self::Edits(Box::new(edits)));
         }

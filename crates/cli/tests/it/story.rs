@@ -44,11 +44,11 @@ fn every_step_of_a_story_is_printed_with_its_picture() {
 #[test]
 fn a_storys_file_is_printed_and_replayed_like_its_link() {
     let scratch = Scratch::new("story-file");
-    scratch.write("talk.toml", SAMPLE);
+    scratch.write("talk.edits.toml", SAMPLE);
     let address = Edits::from_text(SAMPLE).unwrap().to_address().unwrap();
     scratch.write("link.txt", address.to_string());
     for command in ["handout", "replay --step 3"] {
-        let [file, link] = ["talk.toml", "link.txt"]
+        let [file, link] = ["talk.edits.toml", "link.txt"]
             .map(|given| succeeds(scratch.call(&format!("{command} {given}"))).out);
         assert_eq!(file, link, "{command}");
     }

@@ -112,11 +112,13 @@ async fn prepare_scenes(story: &Lesson) -> Result<(), LoadFailed> {
 }
 
 /// Loads the script that prints a copy's link on its worksheet as a QR code. The editor's preview
-/// skips it, because that is never printed.
+/// skips it, because that is never printed. So does an offline page, whose copy of the site lacks
+/// the room's scripts.
 fn prepare_qr_code() -> Option<()> {
     const ID: &str = "print-code";
     let document = dom::document();
-    if frame::element().is_some() || document.get_element_by_id(ID).is_some() {
+    let is_offline = !dom::window().navigator().on_line();
+    if is_offline || frame::element().is_some() || document.get_element_by_id(ID).is_some() {
         return None;
     }
     let script = document.create_element("script").ok()?;

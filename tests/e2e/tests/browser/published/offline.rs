@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_e2e::{Page, SAVES_DATA, Visit, visit};
+use faultline_e2e::{Page, SAVES_DATA, Visit, eventually, visit};
 use serde_json::json;
 
 use crate::browser::support::course;
@@ -117,6 +117,17 @@ async fn a_story_that_was_opened_can_be_presented_after_a_reload_without_a_netwo
     };
     visit("offline-story", at_story, async |page| {
         lesson::open(page, story::READY_MADE).await?;
+        until_kept(page).await?;
+        // The engine is so large that its download looks like the end.
+        let has_engine = "(async () => {
+            const files = await (await caches.open((await caches.keys())[0])).keys();
+            return files.some(({ url }) => url.endsWith('/engine_bg.wasm'));
+        })()";
+        eventually(async || {
+            ensure!(await_promise(page, has_engine).await? == true, "no engine");
+            Ok(())
+        })
+        .await?;
         until_kept(page).await?;
         go_offline(page, &site).await?;
         page.client.refresh().await?;

@@ -127,7 +127,7 @@ enum Command {
 }
 
 impl Command {
-    /// What the user is waiting for, if the command can be slow and shows no progress of its own.
+    /// The label of the spinner, if the command can be slow and shows no progress of its own.
     fn slow_task(&self) -> Option<&'static str> {
         Some(match self {
             Self::Run(_) | Self::Replay(_) | Self::Goal(_) => "Simulating",

@@ -457,15 +457,18 @@ impl Lab {
     /// Moves or rewrites a command.
     pub fn edit(&mut self, id: u64, at: Time, text: &str) -> Result<(), CommandError> {
         let mut commands = self.timeline.commands().iter();
-        if !self.is_user_command(id) || !commands.any(|placed| placed.id.0 == id) {
+        let placed = commands.find(|placed| placed.id.0 == id && self.is_user_command(id));
+        let Some(is_moved) = placed.map(|placed| placed.at != at) else {
             return Err(CommandError(format!(
                 "there is no command {id} on the timeline"
             )));
-        }
+        };
         let command = self.read(text)?;
         self.keep_cursor(|timeline| {
             timeline.edit(CommandId(id), command);
-            timeline.move_to(CommandId(id), at);
+            if is_moved {
+                timeline.move_to(CommandId(id), at);
+            }
         });
         self.move_program_commands_last(at);
         Ok(())

@@ -131,7 +131,10 @@ impl SeedRuns {
             let (seed, mut labs) = match self.in_progress.take() {
                 Some(run) => run,
                 None => match self.seeds.next() {
-                    Some(seed) => (seed, (self.start)(seed)?),
+                    Some(seed) => (
+                        seed,
+                        (self.start)(seed)?.iter().map(Lab::untraced).collect(),
+                    ),
                     None => return Ok(true),
                 },
             };

@@ -74,11 +74,7 @@ impl Session {
             reached: true,
         };
         for pane in &mut self.panes {
-            let progress = if pane.lab.is_heavy() {
-                pane.lab.skip_to(to, events_per_pane)
-            } else {
-                pane.lab.seek(to, events_per_pane)
-            };
+            let progress = pane.lab.skip_to(to, events_per_pane);
             total.events += progress.events;
             total.reached &= progress.reached;
         }

@@ -8,7 +8,6 @@ use std::collections::VecDeque;
 
 use faultline_derive::Choice;
 use faultline_sim::{Span, Time};
-use litemap::LiteMap;
 
 /// A queueing discipline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
@@ -74,8 +73,9 @@ struct Worker<T> {
     /// Virtual time: the service, in work units, that a request would have received if it had been
     /// here since the worker was last idle.
     attained: u64,
-    /// The requests, keyed by the value of `attained` at which they finish, then by number.
-    jobs: LiteMap<(u64, u64), Job<T>>,
+    /// The requests, each with the value of `attained` at which it finishes, in that order and then
+    /// in the order of arrival.
+    jobs: VecDeque<(u64, Job<T>)>,
 }
 
 impl<T> Worker<T> {
@@ -116,7 +116,7 @@ impl<T> Station<T> {
     pub fn new(plan: Plan) -> Self {
         let worker = |_| Worker {
             attained: 0,
-            jobs: LiteMap::new(),
+            jobs: VecDeque::new(),
         };
         let workers = plan.workers.max(1);
         Self {
@@ -189,7 +189,8 @@ impl<T> Station<T> {
             self.busy.insert(position, index);
         }
         let finish_tag = worker.attained.saturating_add(work_units(job.work));
-        worker.jobs.insert((finish_tag, job.number), job);
+        let position = worker.jobs.partition_point(|(tag, _)| *tag <= finish_tag);
+        worker.jobs.insert(position, (finish_tag, job));
         self.in_service += 1;
         self.last = index;
     }
@@ -199,7 +200,7 @@ impl<T> Station<T> {
     pub fn next(&self) -> Option<Time> {
         let left = |&index: &u32| {
             let worker = &self.workers[index as usize];
-            let (&(finish_tag, _), _) = worker.jobs.first()?;
+            let (finish_tag, _) = worker.jobs.front()?;
             let left = u128::from(finish_tag - worker.attained);
             Some(match worker.jobs.len() {
                 1 => left,
@@ -238,14 +239,13 @@ impl<T> Station<T> {
         self.advance(now);
         let is_done = |&index: &u32| {
             let worker = &self.workers[index as usize];
-            let first = worker.jobs.first();
-            first.is_some_and(|(&(finish_tag, _), _)| finish_tag <= worker.attained)
+            let first = worker.jobs.front();
+            first.is_some_and(|(finish_tag, _)| *finish_tag <= worker.attained)
         };
         let position = self.busy.iter().position(is_done)?;
         let index = self.busy[position];
         let worker = &mut self.workers[index as usize];
-        let first = *worker.jobs.first()?.0;
-        let job = worker.jobs.remove(&first)?;
+        let (_, job) = worker.jobs.pop_front()?;
         if worker.jobs.is_empty() {
             // Resetting an idle worker's virtual time keeps it from overflowing.
             worker.attained = 0;
@@ -275,7 +275,7 @@ impl<T> Station<T> {
         };
         for &index in &self.busy {
             let worker = &mut self.workers[index as usize];
-            let Some((&(finish_tag, _), _)) = worker.jobs.first() else {
+            let Some(&(finish_tag, _)) = worker.jobs.front() else {
                 continue;
             };
             let share = work / worker.jobs.len() as u64;
@@ -315,9 +315,9 @@ impl<T> Station<T> {
         let since = u128::from(now.since(self.now).as_nanos());
         let extra_service = (since * gain / (cost * count)) as f64;
         worker.into_iter().flat_map(move |worker| {
-            worker.jobs.iter().map(move |(&(finish_tag, _), job)| {
+            worker.jobs.iter().map(move |(finish_tag, job)| {
                 let total = work_units(job.work).max(1) as f64;
-                let progress = worker.progress(finish_tag, job.work) + extra_service / total;
+                let progress = worker.progress(*finish_tag, job.work) + extra_service / total;
                 (job, progress.clamp(0.0, 1.0))
             })
         })
@@ -330,8 +330,8 @@ impl<T> Station<T> {
 
     /// Its approximate size on the heap, in bytes.
     pub fn size_bytes(&self) -> usize {
-        // A tree's nodes are about two thirds full.
-        let served = size_of::<((u64, u64), Job<T>)>() * 3 / 2;
+        // The buffers are about two thirds full.
+        let served = size_of::<(u64, Job<T>)>() * 3 / 2;
         self.workers.capacity() * size_of::<Worker<T>>()
             + self.in_service as usize * served
             + self.waiting.capacity() * size_of::<Job<T>>()

@@ -77,6 +77,11 @@ impl<M: Model> Checkpoints<M> {
         &self.list[before.saturating_sub(1)]
     }
 
+    /// Leaves at least this many steps between checkpoints from now on.
+    pub(super) fn space_by(&mut self, steps: u64) {
+        self.interval_steps = self.interval_steps.max(steps);
+    }
+
     fn last_steps(&self) -> u64 {
         self.list.last().map_or(0, |last| last.steps)
     }

@@ -8,12 +8,16 @@ use crate::{EntryId, Time};
 
 /// The number of events between two estimates of how far the destination is.
 const EVENTS_PER_ESTIMATE: u64 = 1_024;
+/// The fewest steps between two new checkpoints of an untraced fork. Nobody scrubs through one, and
+/// a checkpoint of a busy run costs as much as a thousand events.
+const CHECKPOINT_INTERVAL_STEPS: u64 = 8_192;
 
 impl<M: Model> Timeline<M> {
     /// A fork that keeps no trace, for a caller that only reads states.
     pub fn untraced(&self) -> Self {
         let mut fork = self.fork_with(Entries::new(0));
         fork.limits.entries = 0;
+        fork.checkpoints.space_by(CHECKPOINT_INTERVAL_STEPS);
         fork.resume_recording();
         fork
     }

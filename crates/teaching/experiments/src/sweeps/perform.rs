@@ -26,7 +26,8 @@ pub fn perform(
     system: &'static SystemInfo,
     request: &RecordingRequest,
 ) -> Result<Numbers, SweepError> {
-    let mut lab = request.start(&[system], 0, None).map_err(SweepError::of)?;
+    let started = request.start(&[system], 0, None);
+    let mut lab = started.map_err(SweepError::of)?.untraced();
     if let Some(function) = system
         .code
         .as_ref()
@@ -35,9 +36,6 @@ pub fn perform(
         return Err(SweepError(format!(
             "this run needs a program that defines {function}"
         )));
-    }
-    if lab.is_heavy() {
-        lab = lab.untraced();
     }
     let has_ended = lab
         .seek(Time::from_nanos(request.until), MAX_EVENTS)

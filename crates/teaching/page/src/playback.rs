@@ -33,8 +33,8 @@ pub const STEP_EVERY_MS: f64 = 500.0;
 /// A search's time budget per frame, and the number of events between checks of the clock.
 const SEARCH_BUDGET_MS: f64 = 8.0;
 const SEARCH_EVENTS: u64 = 16;
-/// The time budget per frame for a heavy run that is catching up: nearly two frames, and well short
-/// of what browsers report as a long task.
+/// The time budget per frame for an awaited result and for a run that is catching up: nearly two
+/// frames, and well short of what browsers report as a long task.
 const CATCH_UP_BUDGET_MS: f64 = 28.0;
 const CATCH_UP_EVENTS: u64 = 1_000;
 /// The time per frame for a result that nobody is waiting for.
@@ -57,6 +57,8 @@ pub struct Playback {
     session: CachedSession,
     motion: Motion,
     pub(crate) outlook: Outlook,
+    /// How much of this frame's budget the outlook has used.
+    computed_ms: f64,
     /// The steps whose charts share a scale with those on the stage, and their results.
     compared: (Range<usize>, Vec<View>),
     search: Option<Search>,
@@ -78,6 +80,7 @@ impl Playback {
             motion: Motion::new(session.now(), speed),
             session: CachedSession::new(session),
             outlook: Outlook::default(),
+            computed_ms: 0.0,
             compared: Default::default(),
             search: None,
             search_result: None,
@@ -170,17 +173,19 @@ impl Playback {
     }
 
     /// Does one frame's share of computing the whole run's result, and returns whether it is now
-    /// ready.
+    /// ready. An awaited result comes before catching up, which the next move of a slider would
+    /// only begin again.
     pub fn compute(&mut self, clock_ms: impl Fn() -> f64) -> bool {
-        let budget_ms = match (self.outlook.is_awaited(), self.session.is_catching_up()) {
-            (true, false) => CATCH_UP_BUDGET_MS,
-            // Catching up takes a share of the same frame.
-            (true, true) => CATCH_UP_BUDGET_MS / 2.0,
-            (false, _) => BACKGROUND_BUDGET_MS,
+        let budget_ms = if self.outlook.is_awaited() {
+            CATCH_UP_BUDGET_MS
+        } else {
+            BACKGROUND_BUDGET_MS
         };
-        let deadline_ms = clock_ms() + budget_ms;
-        self.outlook
-            .advance(&self.session, || clock_ms() < deadline_ms)
+        let start_ms = clock_ms();
+        let has_time = || clock_ms() < start_ms + budget_ms;
+        let is_ready = self.outlook.advance(&self.session, has_time);
+        self.computed_ms = clock_ms() - start_ms;
+        is_ready
     }
 
     /// Requests the whole run's result up to `end`. It is computed once `summarise` has loaded.
@@ -373,9 +378,9 @@ impl Playback {
 
     /// Does one frame's share of playing, searching or catching up. `clock_ms` limits the last two.
     pub fn advance(&mut self, tick: Tick, clock_ms: impl Fn() -> f64) {
+        let computed_ms = std::mem::take(&mut self.computed_ms);
         if self.session.is_catching_up() {
-            let share = if self.is_computing() { 0.5 } else { 1.0 };
-            let deadline_ms = clock_ms() + CATCH_UP_BUDGET_MS * share;
+            let deadline_ms = clock_ms() + CATCH_UP_BUDGET_MS - computed_ms;
             while !self.session.settle(CATCH_UP_EVENTS).reached && clock_ms() < deadline_ms {}
             self.motion.target = self.session.now();
             self.skip_gap();

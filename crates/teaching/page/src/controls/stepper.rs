@@ -39,13 +39,23 @@ pub fn step(kind: &ParamKind, value: Value, is_up: bool) -> Option<Value> {
             let beyond_gap = if is_up { min_positive } else { 0.0 };
             Value::Float(if is_allowed { next } else { beyond_gap })
         }
-        (ParamKind::Span { min, max, .. }, Value::Span(current)) => {
+        (
+            ParamKind::Span {
+                min,
+                min_positive,
+                max,
+                ..
+            },
+            Value::Span(current),
+        ) => {
             // Choose the smallest step. A range that starts at zero has no minimum to go by, so its
             // maximum decides.
             let unit = if min != Span::ZERO {
                 Span::from_nanos(1)
             } else if max > Span::from_secs(60) {
                 Span::from_secs(1)
+            } else if max == Span::from_secs(60) && min_positive == Span::ZERO {
+                Span::from_millis(100)
             } else {
                 Span::from_millis(10)
             };
@@ -92,6 +102,19 @@ mod tests {
                     assert_eq!(spec.parse(&value.to_string()), Ok(value));
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_period_of_up_to_a_minute_begins_at_a_tenth_of_a_second_unless_it_has_a_minimum() {
+        for (system, name, first) in [
+            ("gossip", "anti_entropy", 100),
+            ("service", "report_every", 10),
+        ] {
+            let params = faultline_systems::find(system).unwrap().params;
+            let spec = params.iter().find(|spec| spec.name == name).unwrap();
+            let next = step(&spec.kind, Value::Span(Span::ZERO), true);
+            assert_eq!(next, Some(Value::Span(Span::from_millis(first))));
         }
     }
 

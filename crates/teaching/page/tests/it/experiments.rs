@@ -7,7 +7,7 @@ use faultline_page::Message;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
 use faultline_page::narration::Text;
-use faultline_page::playback::HasPlayback as _;
+use faultline_page::playback::{HasPlayback as _, Tick};
 use faultline_page::settings::later_commands;
 use faultline_run::Panes;
 use faultline_sim::Time;
@@ -140,6 +140,25 @@ fn a_long_run_is_computed_in_slices_while_the_last_result_stays() {
     assert_eq!(tab.sentence(), last);
     assert_says(tab.rest().sentence(), "1,000 nodes");
     assert_eq!(tab.state.report_on_run().unwrap().progress, None);
+}
+
+#[test]
+fn an_awaited_result_gets_the_frame_before_the_cluster_catches_up() {
+    let mut tab = Tab::paused(GOSSIP);
+    tab.seek(20_000).adjust("nodes", "1000");
+    let clock = Cell::new(0.0);
+    let clock_ms = || clock.replace(clock.get() + 1.0);
+    let tick = Tick {
+        now_ms: 0.0,
+        watched_pane: None,
+        is_stepped: false,
+    };
+    let playback = tab.state.playback_mut();
+    assert!(!playback.compute(clock_ms));
+    let computed_ms = clock.get();
+    playback.advance(tick, clock_ms);
+    assert!(playback.session().is_catching_up());
+    assert!(computed_ms > 25.0 && clock.get() < 35.0, "{clock:?}");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! `faultline lint`: checks the lessons.
 
+use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -23,8 +24,8 @@ use crate::{program, progress};
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The folder that contains the lesson folders; defaults to the nearest `lessons` in or above
-    /// the current directory.
+    /// The folder that contains the lesson folders, or one of those to play only that lesson;
+    /// defaults to the nearest `lessons` in or above the current directory.
     folder: Option<PathBuf>,
     /// The same, spelt as in the other commands.
     #[arg(long, value_name = "FOLDER", conflicts_with = "folder", hide = true)]
@@ -54,6 +55,10 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         .find(|candidate| candidate.join(COURSE_FILE).is_file());
     let course_folder =
         with_file.or_else(|| candidates.iter().find(|candidate| is_course(candidate)));
+    let is_lesson = course_folder.is_some_and(|course| course.ends_with(".."));
+    let lesson_folder = fs::canonicalize(&folder).ok().filter(|_| is_lesson);
+    let only = lesson_folder.as_ref().and_then(|folder| folder.file_name());
+    let is_wanted = |slug: &str| only.is_none_or(|only| only == slug);
     let folder = course_folder.unwrap_or(&folder);
     let selection = args.base.select_folder(folder)?;
     let parsed = selection.parse();
@@ -65,7 +70,9 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let bar = progress::bar("Playing lessons", selection.slugs().len());
     let should_play = |slug: &str| {
         bar.inc(1);
-        !selection.is_included(slug) && !unchanged.iter().any(|same| same == slug)
+        is_wanted(slug)
+            && !selection.is_included(slug)
+            && !unchanged.iter().any(|same| same == slug)
     };
     let mut diagnostics = parsed.lint(&should_play, Some(&Engine));
     drop(bar);
@@ -90,7 +97,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         )));
     }
     let paths = selection.files().keys();
-    let lessons = paths.filter(|path| path.ends_with("/lesson.toml")).count();
+    let slugs = paths.filter_map(|path| path.strip_suffix("/lesson.toml"));
+    let lessons = slugs.filter(|slug| is_wanted(slug)).count();
     writeln!(
         out,
         "{} checked: {}",

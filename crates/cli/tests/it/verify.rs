@@ -16,6 +16,24 @@ fn root() -> &'static Path {
 }
 
 #[test]
+fn lint_plays_only_the_lesson_whose_folder_is_named() {
+    let scratch = course("lint-one");
+    scratch.write(FILE, TESTS.replace("fails = \"crash\"", "fails = \"calm\""));
+    assert_eq!(scratch.call("new payments").code, 0);
+    for (folder, code, summary) in [
+        ("lessons/60-payments", 0, "1 lesson checked: no problems"),
+        ("lessons/01-ids/", 1, "1 lesson checked: 1 problem"),
+        ("lessons", 1, "2 lessons checked: 1 problem"),
+    ] {
+        let reply = scratch.call(&format!("lint {folder}"));
+        assert!(
+            reply.code == code && reply.out.contains(summary),
+            "{reply:?}"
+        );
+    }
+}
+
+#[test]
 fn a_suite_that_misjudges_a_program_is_reported() {
     let scratch = course("verify-programs");
     for command in ["lint", "verify --mutants --seeds 3"] {

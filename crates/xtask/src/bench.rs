@@ -59,6 +59,9 @@ pub struct Options {
     /// Measure the debugger on the finished page instead, and fail if it misses a budget.
     #[arg(long, exclusive = true)]
     debugger: bool,
+    /// Measure the finished page's other features instead, on small and large inputs.
+    #[arg(long, exclusive = true)]
+    features: bool,
     /// Score the finished page with Lighthouse instead, taking the median of five runs or of RUNS.
     #[arg(long, value_name = "RUNS", num_args = 0..=1, default_missing_value = "5", exclusive = true)]
     lighthouse: Option<NonZero<u8>>,
@@ -189,27 +192,18 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     if options.sliders {
         return report_with_memory(&measure_page(context, "slider_drags", "ten minutes")?);
     }
-    if options.hashes {
-        return fail_if_over_budget(&print_times(&measure_page(
-            context,
-            "hash_runs",
-            "a minute",
-        )?));
-    }
-    if options.debugger {
-        return fail_if_over_budget(&print_times(&measure_page(
-            context,
-            "debugger_calls",
-            "a minute",
-        )?));
-    }
     if options.room {
         end_to_end::prepare(context, Browser::Chromium)?;
-        return fail_if_over_budget(&print_times(&measure_page(
-            context,
-            "full_room",
-            "a minute",
-        )?));
+    }
+    for (is_selected, test, duration) in [
+        (options.hashes, "hash_runs", "a minute"),
+        (options.debugger, "debugger_calls", "a minute"),
+        (options.features, "feature_gestures", "six minutes"),
+        (options.room, "full_room", "a minute"),
+    ] {
+        if is_selected {
+            return fail_if_over_budget(&print_times(&measure_page(context, test, duration)?));
+        }
     }
     let native = native(context)?;
     println!("\nNatively, beside a bare loop over the standard library's binary heap");

@@ -3,6 +3,8 @@
 
 #[path = "figures/debugger.rs"]
 mod debugger;
+#[path = "figures/features.rs"]
+mod features;
 #[path = "figures/hashes.rs"]
 mod hashes;
 #[path = "figures/memory.rs"]
@@ -203,6 +205,11 @@ async fn debugger_calls() -> Result<()> {
 #[tokio::test]
 async fn hash_runs() -> Result<()> {
     visit("hashes", Visit::default(), hashes::runs).await
+}
+
+#[tokio::test]
+async fn feature_gestures() -> Result<()> {
+    visit("features", Visit::default(), features::gestures).await
 }
 
 #[tokio::test]

@@ -20,9 +20,16 @@ mod workspace;
 pub use content::load_course;
 pub use workspace::canvas::Canvas;
 
+/// The size of the heap at the start. The allocator grows it by only 64 KB at a time, and growing
+/// is slow in a program of many parts. Memory that is never touched costs nothing.
+const INITIAL_HEAP_BYTES: usize = 32 << 20;
+
 /// Starts the page in the element with the id `app`, or else in the body, as soon as there is
 /// something to show. The existing content stays until then.
 pub fn start() {
+    drop(std::hint::black_box(Vec::<u8>::with_capacity(
+        INITIAL_HEAP_BYTES,
+    )));
     if web_sys::window().is_none() {
         return wasm_bindgen_futures::spawn_local(sweep::worker::serve());
     }

@@ -55,7 +55,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         .find(|candidate| candidate.join(COURSE_FILE).is_file());
     let course_folder =
         with_file.or_else(|| candidates.iter().find(|candidate| is_course(candidate)));
-    let is_lesson = course_folder.is_some_and(|course| course.ends_with(".."));
+    let is_lesson = course_folder == Some(&folder.join(".."));
     let lesson_folder = fs::canonicalize(&folder).ok().filter(|_| is_lesson);
     let only = lesson_folder.as_ref().and_then(|folder| folder.file_name());
     let is_wanted = |slug: &str| only.is_none_or(|only| only == slug);

@@ -23,6 +23,7 @@ fn lint_plays_only_the_lesson_whose_folder_is_named() {
     for (folder, code, summary) in [
         ("lessons/60-payments", 0, "1 lesson checked: no problems"),
         ("lessons/01-ids/", 1, "1 lesson checked: 1 problem"),
+        ("lessons/01-ids/..", 1, "2 lessons checked: 1 problem"),
         ("lessons", 1, "2 lessons checked: 1 problem"),
     ] {
         let reply = scratch.call(&format!("lint {folder}"));

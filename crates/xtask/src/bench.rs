@@ -198,7 +198,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     for (is_selected, test, duration) in [
         (options.hashes, "hash_runs", "a minute"),
         (options.debugger, "debugger_calls", "a minute"),
-        (options.features, "feature_gestures", "six minutes"),
+        (options.features, "feature_gestures", "ten minutes"),
         (options.room, "full_room", "a minute"),
     ] {
         if is_selected {

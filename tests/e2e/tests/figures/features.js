@@ -123,7 +123,7 @@
     download("saving a picture", "#save-png"),
     download("saving an animation", "#save-results-gif"),
     {
-      name: "N keys of one's own in the hash playground",
+      name: "dropping N keys on the hash playground",
       address: "#/hash",
       size: 10_000,
       async prepare(count) {
@@ -147,7 +147,7 @@
       },
     },
     {
-      name: "N runs with other seeds",
+      name: "repeating a run with N seeds",
       address: "#/06-quorums",
       size: 20,
       async prepare(runs) {
@@ -197,7 +197,7 @@
       },
     },
     {
-      name: "searching the lessons for N words",
+      name: "searching the lessons with N of their words",
       address: "#/?search",
       size: 1,
       async prepare(count) {

@@ -15,7 +15,7 @@ const EVENTS_MAX: usize = 512;
 /// election after another.
 const RECENT_PERIOD: Span = Span::from_secs(60);
 const CHANGES_MAX: usize = 8_192;
-/// The maximum number of points in a curve. When it is reached, every second point is dropped.
+/// The maximum number of points in a curve. When it is reached, at least half are dropped.
 const POINTS_MAX: usize = 2_000;
 /// The maximum number of samples. When it is reached, every second sample is dropped.
 const SAMPLES_MAX: usize = 600;
@@ -143,9 +143,24 @@ impl Curve {
         }
         self.max = self.max.max(value);
         if self.points.len() >= POINTS_MAX {
-            thin(&mut self.points);
+            self.thin(now);
         }
         self.points.push((now, value));
+    }
+
+    /// Keeps the last point in each of some equal periods. Dropping every second point instead would
+    /// soon leave nothing of a busy run's beginning.
+    fn thin(&mut self, now: Time) {
+        let start = self.points[0].0;
+        let length = now.since(start).as_nanos() / (POINTS_MAX as u64 / 2 - 1) + 1;
+        let period = |at: Time| at.since(start).as_nanos().div_ceil(length);
+        self.points.dedup_by(|later, earlier| {
+            let is_same_period = period(later.0) == period(earlier.0);
+            if is_same_period {
+                *earlier = *later;
+            }
+            is_same_period
+        });
     }
 
     /// The maximum so far, which is at least 0.
@@ -432,6 +447,21 @@ mod tests {
         );
         assert_eq!(points[0], (at(0), 0.0));
         assert_eq!(curve.line(at(20_000)).last(), Some(&(20_000.0, 4_999.0)));
+    }
+
+    #[test]
+    fn a_busy_curve_keeps_its_beginning_as_well_as_its_end() {
+        let mut curve = Curve::default();
+        for millis in 0..100_000 {
+            curve.record(Time::from_millis(millis), millis as f64);
+        }
+        let gaps = curve.points().windows(2).map(|pair| pair[1].1 - pair[0].1);
+        assert!(gaps.fold(0.0, f64::max) < 400.0);
+
+        for count in 0..100_000 {
+            curve.record(at(100), count.into());
+        }
+        assert!(curve.points().len() <= POINTS_MAX);
     }
 
     #[test]

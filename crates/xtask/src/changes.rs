@@ -47,6 +47,22 @@ const SHARED_HELPERS: [&str; 5] = [
 /// A filter that every test's name passes.
 const ALL: &str = "";
 
+/// The lesson files that are new, uncommitted, unpushed or part of the last commit, one to a line.
+/// A query that git cannot answer, for lack of a remote or of history, adds none.
+pub fn recent_lesson_files(context: &Context) -> String {
+    let queries = [
+        "ls-files --others",
+        "diff --name-only HEAD",
+        "diff --name-only HEAD~1",
+        "diff --name-only --merge-base origin/main",
+    ];
+    let answer = |query| {
+        let line = format!("git {query} -- lessons");
+        process::output(&mut process::from_line(&line, &context.root))
+    };
+    Vec::from_iter(queries.into_iter().filter_map(answer)).join("\n")
+}
+
 /// The tests to run.
 #[derive(Debug, Default, PartialEq)]
 pub struct Scope {

@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, Result, bail};
 
 use crate::assembler::Assembler;
+use crate::changes::recent_lesson_files;
 use crate::context::Context;
 use crate::failures;
 use crate::process;
@@ -143,6 +144,7 @@ pub fn run(
     after_preflight(&filters(browser, suite, only), |filters| {
         let (_driver, mut tests) = tests(context, site, "browser", browser, scheduling)?;
         tests.envs(suite.covers_every_lesson(only).then_some(test::SWEEP));
+        tests.env("FAULTLINE_CHANGED_FILES", recent_lesson_files(context));
         tests.envs(shell.map(|shell| ("FAULTLINE_CHROMIUM", shell)));
         // libtest would otherwise hold a failure's message back until every test has ended.
         failures::run_tests(tests.args(["--", "--nocapture"]).args(filters))

@@ -13,7 +13,7 @@ use std::thread::{self, JoinHandle};
 use anyhow::{Context as _, Result};
 use serde_json::Value;
 
-use crate::changes::Scope;
+use crate::changes::{self, Scope};
 use crate::context::Context;
 use crate::jobs::{Job, run_all};
 use crate::packages::{self, Package};
@@ -25,6 +25,14 @@ const LINT_TEST: &str = "lessons::the_lessons_have_no_fault";
 const LINT_PACKAGE: &str = "faultline-integration";
 /// The environment variable that lists the lessons for the lint to play, separated by commas.
 const LESSONS_VARIABLE: &str = "FAULTLINE_LESSONS";
+/// By default, the lint plays one lesson in this many, and any that have changed.
+const LINT_STRIDE: usize = 8;
+/// The arguments that add the ignored tests, apart from those that have steps of their own.
+const WITH_LONG_TESTS: [&str; 3] = [
+    "--include-ignored",
+    "--skip=external::go::",
+    "--skip=real_software::",
+];
 
 /// Native tests that can be compiled and run without the others.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -96,7 +104,7 @@ impl Tests {
             _ => compile(context, WORKSPACE)?,
         };
         let mut lint = if groups.contains(&Group::Lessons) {
-            lint_jobs(context, &programs, scope)?
+            lint_jobs(context, &programs, is_full, scope)?
         } else {
             Vec::new()
         };
@@ -110,6 +118,9 @@ impl Tests {
             job.command
                 .args(filters(&program.package)?)
                 .args(["--skip", LINT_TEST]);
+            if is_full {
+                job.command.args(WITH_LONG_TESTS);
+            }
             Some(job)
         };
         let mut others: Vec<Job> = programs.iter().filter_map(job).collect();
@@ -153,7 +164,12 @@ impl Tests {
 }
 
 /// A share of the lessons' lint for each core.
-fn lint_jobs(context: &Context, programs: &[Program], scope: Option<&Scope>) -> Result<Vec<Job>> {
+fn lint_jobs(
+    context: &Context,
+    programs: &[Program],
+    is_full: bool,
+    scope: Option<&Scope>,
+) -> Result<Vec<Job>> {
     let linter = programs.iter().find(|program| program.has_lint());
     let linter = linter.context("no test program has the lessons' lint")?;
     let mut lessons = lessons(context)?;
@@ -163,6 +179,8 @@ fn lint_jobs(context: &Context, programs: &[Program], scope: Option<&Scope>) -> 
             .is_none_or(|filters| !filters.is_empty())
     {
         lessons.retain(|slug| scope.lessons.contains(slug));
+    } else if !is_full {
+        lessons = sample(lessons, &changes::recent_lesson_files(context));
     }
     let job = |share: String| {
         let count = share.split(',').count();
@@ -195,6 +213,15 @@ fn lessons(context: &Context) -> Result<Vec<String>> {
         .collect();
     names.sort();
     Ok(names)
+}
+
+/// Every [`LINT_STRIDE`]th lesson, and those with a file in the list of changed ones.
+fn sample(lessons: Vec<String>, changed_files: &str) -> Vec<String> {
+    let is_chosen = |(index, slug): &(usize, String)| {
+        index.is_multiple_of(LINT_STRIDE) || changed_files.contains(&format!("lessons/{slug}/"))
+    };
+    let chosen = lessons.into_iter().enumerate().filter(is_chosen);
+    chosen.map(|(_, slug)| slug).collect()
 }
 
 /// Divides the lessons into `count` shares round robin, because neighbouring lessons take about
@@ -289,6 +316,14 @@ mod tests {
             assert!(!run.is_empty(), "{group:?}");
             assert_eq!(selected(&group.selection(&packages)), run, "{group:?}");
         }
+    }
+
+    #[test]
+    fn a_changed_lesson_joins_the_sample() {
+        let lessons = || (10..20).map(|number| format!("{number}-a")).collect();
+        assert_eq!(sample(lessons(), ""), ["10-a", "18-a"]);
+        let changed = "lessons/13-a/lesson.md\nlessons/course.toml\n";
+        assert_eq!(sample(lessons(), changed), ["10-a", "13-a", "18-a"]);
     }
 
     #[test]

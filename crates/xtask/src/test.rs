@@ -82,7 +82,7 @@ enum Step {
     RealSoftware,
     /// `faultline verify` with mutants and random designs; only with --full.
     Verify,
-    /// Lesson folders alone; the native tests lint them too.
+    /// Every lesson folder, of which the native tests lint a sample.
     Lint,
     /// The page and the engine for learner code, as `cargo xtask serve` builds them.
     Site,

@@ -72,6 +72,7 @@ fn a_proposer_may_decide_only_the_chosen_value() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_finds_wrong_decisions() {
     let scratch = Scratch::new("agreement-search");
     for bug in [DECIDES_ITS_OWN_VALUE, DECIDES_AFTER_ONE_VOTE] {

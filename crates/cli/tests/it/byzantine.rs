@@ -51,6 +51,7 @@ fn one_traitor_costs_two_rounds_and_nine_messages() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_finds_violations_with_too_few_generals_or_too_many_traitors() {
     let trials = Trials::new("byzantine", "search");
     trials.assert_breaks("validity", "--set generals=3");

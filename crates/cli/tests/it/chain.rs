@@ -63,6 +63,7 @@ fn each_protection_prevents_its_own_failure() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_breaks_only_the_naive_chain() {
     let chain = Trials::new("chain", "search");
     let naive = "--set tail_reads=off --faults partition --until 8s";

@@ -46,6 +46,7 @@ fn a_lost_marker_leaves_the_audit_unfinished() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_breaks_an_audit_that_lacks_markers_or_fifo() {
     let trials = Trials::new("snapshots", "search");
     for flaw in ["markers=false", "fifo=false"] {

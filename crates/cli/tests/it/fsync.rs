@@ -41,6 +41,7 @@ fn writes_stall_without_a_majority() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_loses_a_write_only_without_fsync() {
     let trials = Trials::new("fsync", "search");
     trials.assert_breaks("durable", "--set sync=never");

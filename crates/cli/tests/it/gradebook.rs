@@ -121,6 +121,7 @@ fn what_an_unfinished_example_passes_earns_no_credit() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn a_lessons_own_protocol_earns_no_credit() {
     let scratch = course("book-protocol");
     scratch.write(

@@ -114,6 +114,7 @@ fn the_workshop_works_from_start_to_end() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn each_module_of_the_workshop_works_in_its_own_lesson() {
     replay(WORKSHOP);
 }

@@ -38,6 +38,7 @@ fn one_order_in_six_is_stale_and_none_with_leases() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_shows_that_both_fixes_are_needed() {
     let trials = Trials::new("invalidation", "search");
     trials.assert_breaks("no_stale_set", "--set leases=false --until 8s");

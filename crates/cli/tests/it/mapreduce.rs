@@ -29,6 +29,7 @@ fn a_straggler_costs_nearly_half_as_long_again_without_backup_tasks() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_breaks_only_the_naive_job() {
     let job = Trials::new("mapreduce", "search");
     let naive = "--set atomic=off --set work=500ms --faults duplicate --until 5s";

@@ -96,6 +96,7 @@ fn peer_duplication_spares_the_clients() {
 /// Neither program has the lesson's attributes or messages, and their followers refuse requests.
 /// The last exercise must still pass the right one and fail the wrong one.
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_last_stage_judges_only_what_clients_see() {
     let [right, wrong] = ["40-right-timer.star", "40-wrong-length-only.star"].map(locate_program);
     let lessons = format!("--lessons={}", locate_program("lessons/"));

@@ -213,6 +213,7 @@ fn the_search_gives_waiting_nodes_something_to_do_or_says_that_it_could_not() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_finds_paxos_bugs_that_need_messages_out_of_order() {
     let scratch = Scratch::new("recovery-paxos");
     let paxos = include_str!("../../../../lessons/47-paxos/protocol.py").replace("\r\n", "\n");

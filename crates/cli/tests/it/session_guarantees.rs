@@ -57,6 +57,7 @@ fn a_read_waits_for_as_long_as_the_only_copy_is_down() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_breaks_the_naive_design_but_not_the_causal_one() {
     let trials = Trials::new("sessions", "search");
     assert!(trials.search("--set design=any --runs 16").is_some());

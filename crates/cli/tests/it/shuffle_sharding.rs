@@ -28,6 +28,7 @@ fn a_poisoned_pool_stops_serving() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_breaks_all_but_shuffle_shards_that_keep_their_retries() {
     let trials = Trials::new("shuffle-sharding", "search");
     for setting in ["layout=fixed", "spill=true"] {

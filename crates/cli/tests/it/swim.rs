@@ -31,6 +31,7 @@ fn one_cut_link_gets_a_healthy_node_suspected_only_without_helpers() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn a_probe_fails_only_if_loss_spoils_the_direct_route_and_every_helpers() {
     let trials = Trials::new("swim", "loss");
     // At 5%, three helpers fail 0.06% of the time, which only the full sweep can tell from never.
@@ -65,6 +66,7 @@ fn a_probe_fails_only_if_loss_spoils_the_direct_route_and_every_helpers() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn a_crash_is_first_probed_after_about_one_and_a_half_periods_in_any_cluster() {
     let trials = Trials::new("swim", "crash");
     // The periods are geometric: in a large cluster, each misses the node with a chance of 1/e.
@@ -137,6 +139,7 @@ fn the_sides_of_a_long_partition_merge_again_only_if_expelled_nodes_rejoin() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_expels_a_healthy_node_by_losing_messages_but_not_by_crashes() {
     let trials = Trials::new("swim", "search");
     for (options, found) in [

@@ -50,6 +50,7 @@ fn a_duplicated_request_is_numbered_once() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_breaks_all_but_one_sequencer_with_hold_back_queues() {
     let trials = Trials::new("total-order", "search");
     for flaw in ["order=causal", "order=failover", "hold_back=false"] {

@@ -43,6 +43,7 @@ fn five_copies_at_30_percent_loss_fail_243_times_in_100_000() {
 }
 
 #[test]
+#[ignore = "long; --full runs it"]
 fn the_search_breaks_everything_but_consensus_with_growing_timeouts() {
     let trials = Trials::new("two-generals", "search");
     trials.assert_breaks("attack_together", "--faults loss");

@@ -1,4 +1,4 @@
-//! Chooses how many seeds a randomised test tries.
+//! Chooses how many seeds or cases a sweep tries.
 //!
 //! The default is a few, so that testing a change is quick. Two environment variables override it:
 //! - `FAULTLINE_SWEEP=full` tries all of them, as nightly runs do.
@@ -31,6 +31,37 @@ pub fn seeds(few: u64, all: u64) -> Seeds {
     Seeds { seeds, last: None }
 }
 
+/// `few` of the cases, evenly spread, or all of them in a full sweep.
+///
+/// # Panics
+/// If there is no case, because a sweep over nothing would pass.
+pub fn sample<T>(few: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    let cases = Vec::from_iter(cases);
+    assert!(!cases.is_empty(), "the sweep has no cases");
+    if is_full(env::var("FAULTLINE_SWEEP").ok()) {
+        cases
+    } else {
+        spread(few, cases)
+    }
+}
+
+fn spread<T>(few: usize, cases: Vec<T>) -> Vec<T> {
+    let count = cases.len();
+    let is_chosen = |index: usize| index * few % count < few;
+    let cases = cases.into_iter().enumerate();
+    cases
+        .filter_map(|(index, case)| is_chosen(index).then_some(case))
+        .collect()
+}
+
+fn is_full(sweep: Option<String>) -> bool {
+    match sweep.as_deref() {
+        None => false,
+        Some("full") => true,
+        Some(other) => panic!("FAULTLINE_SWEEP is {other:?}; allowed: full"),
+    }
+}
+
 fn seed_range(
     few: u64,
     all: u64,
@@ -41,11 +72,7 @@ fn seed_range(
         let seed = seed.parse().expect("FAULTLINE_SEED is a whole number");
         return seed..=seed;
     }
-    match sweep.as_deref() {
-        None => 1..=few,
-        Some("full") => 1..=all,
-        Some(other) => panic!("FAULTLINE_SWEEP is {other:?}; allowed: full"),
-    }
+    1..=if is_full(sweep) { all } else { few }
 }
 
 /// An iterator over seeds. If the test panics, it prints the command that replays the current seed.
@@ -80,7 +107,15 @@ impl Drop for Seeds {
 
 #[cfg(test)]
 mod tests {
-    use super::seed_range;
+    use super::{seed_range, spread};
+
+    #[test]
+    fn a_sample_is_spread_over_all_the_cases() {
+        let of_ten = |few| spread(few, Vec::from_iter(0..10));
+        assert_eq!(of_ten(1), [0]);
+        assert_eq!(of_ten(4), [0, 3, 5, 8]);
+        assert_eq!(of_ten(25), Vec::from_iter(0..10));
+    }
 
     #[test]
     fn the_environment_selects_a_few_seeds_all_or_one() {

@@ -4,7 +4,7 @@
 
 use anyhow::{Result, ensure};
 
-use super::Program;
+use super::{Program, WITH_LONG_TESTS};
 use crate::context::Context;
 use crate::jobs::run_all;
 use crate::test::{SWEEP, WORKSPACE};
@@ -27,6 +27,8 @@ pub fn run(context: &Context, names: &[String], is_full: bool) -> Result<()> {
         if !filters.is_empty() {
             let mut job = program.job(program.title());
             job.command.args(filters).envs(is_full.then_some(SWEEP));
+            // A test that is asked for by name runs however long it takes.
+            job.command.args(WITH_LONG_TESTS);
             jobs.push(job);
         }
     }

@@ -139,12 +139,15 @@ mod tests {
 
     /// None of the nightly parts would run any other ignored test, so there must be none.
     #[test]
-    fn only_the_tests_that_need_go_or_real_software_are_ignored() {
-        let mut grep = process::from_line("git grep -l -E", &Context::new().unwrap().root);
-        let files = process::capture(grep.args([r"^ *#\[ignore", "--", "*.rs"])).unwrap();
-        let is_other =
-            |file: &&str| !file.starts_with("crates/protocols/load/tests/it/real_software/");
-        let others: Vec<_> = files.lines().filter(is_other).collect();
-        assert_eq!(others, ["crates/cli/tests/it/external/go.rs"]);
+    fn only_long_native_tests_and_those_that_need_go_or_real_software_are_ignored() {
+        let mut grep = process::from_line("git grep -E", &Context::new().unwrap().root);
+        let lines = process::capture(grep.args([r"^ *#\[ignore", "--", "*.rs"])).unwrap();
+        for line in lines.lines() {
+            let is_long = line.starts_with("crates/cli/tests/it/")
+                && line.ends_with(r#"#[ignore = "long; --full runs it"]"#);
+            let has_own_step = line.starts_with("crates/cli/tests/it/external/go.rs")
+                || line.starts_with("crates/protocols/load/tests/it/real_software/");
+            assert!(is_long || has_own_step, "{line}");
+        }
     }
 }

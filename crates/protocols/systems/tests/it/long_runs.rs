@@ -64,7 +64,7 @@ fn start(system: &str, set: &[(&str, &str)]) -> Lab {
 fn a_frame_after_an_hour_allocates_more_only_for_its_charts() {
     // Charts gain points until they reach their limit, which takes the quiet systems an hour.
     const FULL_CHARTS_BYTES: u64 = 700_000;
-    for system in registry() {
+    for system in faultline_testing::sample(6, registry()) {
         let (title, mut lab) = playground::scenarios(system).swap_remove(0);
         let [early, late] = [60, 3_500].map(|at| frame_bytes(&mut lab, Time::from_secs(at)));
         let name = system.name;

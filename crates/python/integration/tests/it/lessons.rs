@@ -137,7 +137,7 @@ pub fn settle(session: &mut Session) {
 #[test]
 fn a_lesson_runs_the_same_without_its_lesson() {
     let course = course();
-    for lesson in &course.lessons {
+    for lesson in faultline_testing::sample(12, &course.lessons) {
         let mut with_lesson = Session::open(&course, lesson.opening.clone()).expect("it opens");
         let link = with_lesson.run().to_link().expect("it fits");
         let run = faultline_run::Run::from_link(&link).expect("our own link");

@@ -23,7 +23,7 @@ fn every_scenario_runs_legibly_and_without_a_refused_command() {
             "{} has too few scenarios",
             system.name
         );
-        for (index, scenario) in scenarios.iter().enumerate() {
+        for (index, scenario) in faultline_testing::sample(1, scenarios.iter().enumerate()) {
             let name = format!("{}: {}", system.name, scenario.title);
             let run = playground::run_of(system, scenario);
             let mut session = Session::open(&Course::default(), run).expect(&name);
@@ -177,7 +177,8 @@ fn record(session: &mut Session) {
 #[test]
 fn the_playgrounds_with_a_program_claim_only_what_their_runs_measure() {
     let systems = course().systems().into_iter();
-    for system in systems.filter(|system| settings::needs_program(system)) {
+    let systems = systems.filter(|system| settings::needs_program(system));
+    for system in faultline_testing::sample(5, systems) {
         assert_true_claims(system, faultline_testing::seeds(1, 6), record);
     }
 }

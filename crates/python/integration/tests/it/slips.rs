@@ -15,8 +15,6 @@ use faultline_tapes::engine;
 
 use crate::shipped::course;
 
-/// The number of rows at the start of `slips.txt` that are tried even without a full sweep.
-const QUICK_SLIPS: u64 = 48;
 const LOOK_ALIKES: &str = include_str!("look_alikes.txt");
 
 fn exercise(course: &Course, slug: &str) -> (Suite, String) {
@@ -81,10 +79,8 @@ fn in_playground(text: &str) -> String {
 #[test]
 fn a_slip_gets_its_fix() {
     let course = course();
-    let rows: Vec<_> = rows(include_str!("slips.txt")).collect();
-    let count = faultline_testing::seeds(QUICK_SLIPS, rows.len() as u64).count();
     let mut misses = Vec::new();
-    for row in &rows[..count] {
+    for row in faultline_testing::sample(20, rows(include_str!("slips.txt"))) {
         let cells: Vec<_> = row.split(" ; ").map(unescaped).collect();
         let [slug, edits @ .., expected] = &cells[..] else {
             panic!("{row}")
@@ -105,7 +101,7 @@ fn a_slip_gets_its_fix() {
 fn a_look_alike_does_not_get_the_advice_for_the_slip() {
     let course = course();
     let mut misses = Vec::new();
-    for row in rows(LOOK_ALIKES) {
+    for row in faultline_testing::sample(30, rows(LOOK_ALIKES)) {
         let cells: Vec<_> = row.split(" ; ").map(unescaped).collect();
         let [_, slug, edits @ .., wrong] = &cells[..] else {
             panic!("{row}")

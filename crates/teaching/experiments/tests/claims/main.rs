@@ -31,7 +31,7 @@ macro_rules! test_if_self_contained {
     ($system:ident) => {
         #[test]
         fn $system() {
-            let seeds = faultline_testing::seeds(40, 400);
+            let seeds = faultline_testing::seeds(16, 400);
             draw::assert_true_claims(&faultline_systems::$system::INFO, seeds, |_| {});
         }
     };

@@ -1,7 +1,7 @@
 //! A step's slider answers that step's own question, over its own period. To read every sentence:
 //!
 //! ```sh
-//! cargo test -p faultline-page --test it -- --nocapture every_stop
+//! FAULTLINE_SWEEP=full cargo test -p faultline-page --test it -- --nocapture every_stop
 //! ```
 
 mod stops;
@@ -37,8 +37,7 @@ impl Tab {
 
 #[test]
 fn every_stop_of_every_slider_agrees_with_the_trace_and_the_stage() {
-    let sliders = stops::sliders(false);
-    assert!(!sliders.is_empty());
+    let sliders = faultline_testing::sample(16, stops::sliders(false));
     let faults_of_part = |part: usize| -> Vec<String> {
         let sliders = sliders.iter().skip(part).step_by(THREADS);
         let faults = sliders.flat_map(|(address, slider)| stops::faults_at_stops(address, slider));

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::sync::LazyLock;
 use std::{env, fs, io};
 
@@ -54,26 +53,9 @@ fn changed_or(mut is_selected: impl FnMut(&'static Lesson) -> bool) -> Vec<Strin
     if env::var_os("FAULTLINE_SWEEP").is_some() {
         return all();
     }
-    let changed = changed_files();
+    let changed = env::var("FAULTLINE_CHANGED_FILES").unwrap_or_default();
     let lessons = COURSE.lessons.iter().filter(|lesson| {
         is_selected(lesson) || changed.contains(&format!("lessons/{}/", lesson.slug))
     });
     lessons.map(address).collect()
-}
-
-/// Lesson files that are new, uncommitted, unpushed or part of the last commit.
-fn changed_files() -> String {
-    let queries = [
-        "ls-files --others",
-        "diff --name-only HEAD~1",
-        "diff --name-only --merge-base origin/main",
-    ];
-    let outputs = queries.iter().filter_map(|query| {
-        let mut git = Command::new("git");
-        git.current_dir(checkout())
-            .args(query.split(' '))
-            .args(["--", "lessons"]);
-        String::from_utf8(git.output().ok()?.stdout).ok()
-    });
-    outputs.collect()
 }

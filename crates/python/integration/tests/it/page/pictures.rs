@@ -10,10 +10,8 @@ use crate::support::legibility::{step_faults, steps_with_sliders};
 
 #[test]
 fn every_step_in_python_is_legible_with_its_slider_at_both_ends() {
-    let steps = steps_with_sliders(true);
-    let seeds = faultline_testing::seeds(4, steps.len() as u64);
-    let faults = seeds.flat_map(|seed| step_faults(&steps[seed as usize - 1]));
-    let faults: Vec<String> = faults.collect();
+    let steps = faultline_testing::sample(4, steps_with_sliders(true));
+    let faults: Vec<String> = steps.iter().flat_map(|step| step_faults(step)).collect();
     assert!(faults.is_empty(), "\n{}", faults.join("\n"));
 }
 

@@ -121,7 +121,7 @@ fn assert_sound(old: &Lesson, new: &Lesson, context: &str) {
 #[test]
 fn whatever_is_skipped_or_added_the_other_steps_show_their_own_runs() {
     for original in ORIGINALS.iter() {
-        for seed in faultline_testing::seeds(3, 60) {
+        for seed in faultline_testing::seeds(1, 60) {
             let editor = randomly_edited(original, seed);
             assert_sound(
                 original.lesson(),

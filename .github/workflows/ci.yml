@@ -49,6 +49,7 @@ jobs:
           cache: native
       - run: cargo test
       - run: cargo xtask test native --skip-core
+      - run: cargo xtask test lessons --full
 
   browser:
     if: vars.OWN_COURSE != 'true'

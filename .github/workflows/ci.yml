@@ -49,7 +49,7 @@ jobs:
           cache: native
       - run: cargo test
       - run: cargo xtask test native --skip-core
-      - run: cargo xtask test lessons --full
+      - run: cargo xtask test lessons
 
   browser:
     if: vars.OWN_COURSE != 'true'

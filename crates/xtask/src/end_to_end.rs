@@ -38,6 +38,20 @@ const LAYOUTS: [&str; 3] = [
 /// The random walk over every page.
 const PRESSES: [&str; 1] = ["random_walk::no_press_stops_the_page"];
 
+/// The longest tests, which run only with `--full` or by name.
+const LONG: [&str; 8] = [
+    "calm::every_step_holds_still_with_its_slider_at_both_ends",
+    "first_sight::every_lesson_begins_with_a_large_picture",
+    "first_sight::every_panel_opens_on_every_screen",
+    "handout::every_lesson_prints_with_all_its_questions_and_its_whole_picture",
+    "incidents::a_shift_leads_from_the_briefing_to_the_post_mortem",
+    "present::every_step_fits_a_low_screen",
+    "protocol::paxos_chooses_two_values_without_its_promise_check",
+    "stored::links_and_files_open_with_the_command_lines_fingerprints",
+];
+/// The modules whose tests are for another browser or another build of the site.
+const NOT_FOR_DEVELOPMENT: [&str; 4] = ["any_browser::", "webkit::", "published::", "trunk::"];
+
 /// One journey for each part of the site that is built separately.
 const TRUNK: [&str; 6] = [
     "trunk::the_hash_lesson_is_solved_under_a_sub_path",
@@ -51,7 +65,7 @@ const TRUNK: [&str; 6] = [
 /// Which tests run in Chromium. Other browsers run only the tests that every browser must pass.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Suite {
-    /// Those for the development site, on one lesson per system and on changed lessons.
+    /// Those for the development site but [`LONG`], on one lesson per system and on changed lessons.
     Development,
     /// The development site's tests on every lesson, without those of the next three suites.
     Journeys,
@@ -157,20 +171,8 @@ fn filters(browser: Browser, suite: Suite, only: &[String]) -> Vec<&str> {
         _ if !only.is_empty() => return only.iter().map(String::as_str).collect(),
         _ if browser == Browser::Webkit => "any_browser:: webkit::",
         _ if browser != Browser::Chromium => "any_browser::",
-        Suite::Development => {
-            "--skip any_browser:: --skip webkit:: --skip published:: --skip trunk::"
-        }
-        Suite::Journeys => {
-            let mut rest = filters(browser, Suite::Development, only);
-            rest.extend(
-                WALKS
-                    .into_iter()
-                    .chain(LAYOUTS)
-                    .chain(PRESSES)
-                    .flat_map(|name| ["--skip", name]),
-            );
-            return rest;
-        }
+        Suite::Development => return skipping(&[&NOT_FOR_DEVELOPMENT, &LONG]),
+        Suite::Journeys => return skipping(&[&NOT_FOR_DEVELOPMENT, &WALKS, &LAYOUTS, &PRESSES]),
         Suite::Walks => return WALKS.to_vec(),
         Suite::Layouts => return LAYOUTS.to_vec(),
         Suite::Presses => return PRESSES.to_vec(),
@@ -180,6 +182,11 @@ fn filters(browser: Browser, suite: Suite, only: &[String]) -> Vec<&str> {
         Suite::Budgets => "published::size::",
     };
     filters.split(' ').collect()
+}
+
+fn skipping(lists: &[&[&'static str]]) -> Vec<&'static str> {
+    let names = lists.concat().into_iter();
+    names.flat_map(|name| ["--skip", name]).collect()
 }
 
 /// Fails unless each of these names selects a test.
@@ -360,6 +367,7 @@ mod tests {
             .into_iter()
             .chain(LAYOUTS)
             .chain(PRESSES)
+            .chain(LONG)
             .chain(TRUNK)
             .chain([PREFLIGHT])
         {
@@ -382,9 +390,18 @@ mod tests {
             BTreeSet::from_iter(&divided_tests).len(),
             divided_tests.len()
         );
-        let development = filters_of(Suite::Development).join(" ");
+        let development = skipping(&[&NOT_FOR_DEVELOPMENT]).join(" ");
         let expected = format!("{development} --skip {}", divided_tests.join(" --skip "));
         assert_eq!(filters_of(Suite::Journeys).join(" "), expected);
+    }
+
+    #[test]
+    fn a_full_run_has_the_long_tests() {
+        for test in LONG {
+            assert!(!selects(Suite::Development, test), "{test}");
+            assert!(selects(Suite::Journeys, test) || selects(Suite::Layouts, test));
+            assert!(selects(Suite::Published, test), "{test}");
+        }
     }
 
     /// Whether libtest runs a test, given a suite's arguments.

@@ -25,7 +25,7 @@ const LINT_TEST: &str = "lessons::the_lessons_have_no_fault";
 const LINT_PACKAGE: &str = "faultline-integration";
 /// The environment variable that lists the lessons for the lint to play, separated by commas.
 const LESSONS_VARIABLE: &str = "FAULTLINE_LESSONS";
-/// By default, the lint plays one lesson in this many, and any that have changed.
+/// Beside the other native tests, the lint plays one lesson in this many, and any that have changed.
 const LINT_STRIDE: usize = 8;
 /// The arguments that add the ignored tests, apart from those that have steps of their own.
 const WITH_LONG_TESTS: [&str; 3] = [
@@ -104,7 +104,8 @@ impl Tests {
             _ => compile(context, WORKSPACE)?,
         };
         let mut lint = if groups.contains(&Group::Lessons) {
-            lint_jobs(context, &programs, is_full, scope)?
+            let is_whole = is_full || groups == [Group::Lessons];
+            lint_jobs(context, &programs, is_whole, scope)?
         } else {
             Vec::new()
         };
@@ -167,7 +168,7 @@ impl Tests {
 fn lint_jobs(
     context: &Context,
     programs: &[Program],
-    is_full: bool,
+    is_whole: bool,
     scope: Option<&Scope>,
 ) -> Result<Vec<Job>> {
     let linter = programs.iter().find(|program| program.has_lint());
@@ -179,7 +180,7 @@ fn lint_jobs(
             .is_none_or(|filters| !filters.is_empty())
     {
         lessons.retain(|slug| scope.lessons.contains(slug));
-    } else if !is_full {
+    } else if !is_whole {
         lessons = sample(lessons, &changes::recent_lesson_files(context));
     }
     let job = |share: String| {

@@ -74,7 +74,7 @@ enum Step {
     Core,
     /// The other native tests, apart from the lessons' lint.
     Tools,
-    /// The native test that lints the lessons and checks their pictures.
+    /// The native test that lints the lessons and checks their pictures, on every lesson.
     Lessons,
     /// `faultline test` on Go programs, natively and under WASI; only with --full.
     Go,

@@ -52,7 +52,7 @@ static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 const SEED: u64 = 1;
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let course = args.lessons.course_if_any()?;
+    let course = args.lessons.outline_with(&[&args.of])?.0.course;
     let mut run = run_named(&course, &args.of, SEED)?;
     args.design.apply(&mut run, &[])?;
     let is_interactive = stdin().is_terminal();
@@ -64,6 +64,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         } else {
             Console::for_printing()
         },
+        lessons: &args.lessons,
         course,
     };
     if terminal.is_interactive {
@@ -81,15 +82,17 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
-struct Terminal {
+struct Terminal<'a> {
     /// Whether standard input is a terminal.
     is_interactive: bool,
+    lessons: &'a LessonsFolder,
+    /// A lesson that is not open may be only an outline, without its steps.
     course: Course,
     session: Session,
     console: Console,
 }
 
-impl Terminal {
+impl Terminal<'_> {
     /// Reads lines interactively, with editing, completion and history.
     fn read_interactively(&mut self, out: &mut dyn Write) -> Result<(), Failure> {
         let failed = |error: ReadlineError| Failure::Failed(error.to_string());
@@ -148,6 +151,9 @@ impl Terminal {
             self.console.turn(&mut self.session, &self.course);
             let entry = self.console.entries().last();
             if let Some(name) = entry.and_then(|entry| entry.lesson.as_deref()) {
+                if (self.course.lesson(name)).is_some_and(|lesson| lesson.steps.is_empty()) {
+                    self.course = self.lessons.outline_with(&[name])?.0.course;
+                }
                 let run = run_named(&self.course, name, SEED)?;
                 self.session = execute(&self.course, run, UNNAMED)?;
                 started_at = self.session.now();

@@ -14,6 +14,7 @@ use faultline_systems::sharding::totals::{Flow, Totals};
 use faultline_systems::text::counted;
 use faultline_systems::{Lab, Value};
 
+use super::requests::exact;
 use super::shares::{Share, added_verb};
 use super::{Finding, Rank, Runs, Topic, contrast_if};
 use crate::question::Changes;
@@ -98,7 +99,10 @@ impl Topic for Hashing {
             ["lookup", key @ ..] => format!("the client looks up {}", key.join(" ")),
             ["locate", key @ ..] => format!("{} is located", key.join(" ")),
             ["rate", "0"] => "the client stops looking up keys".to_owned(),
-            ["rate", rate] => format!("the lookup rate becomes {rate} a second"),
+            ["rate", rate] => format!(
+                "the lookup rate becomes {} a second",
+                exact(rate.parse().ok()?)
+            ),
             _ => return None,
         })
     }

@@ -9,7 +9,7 @@ use faultline_systems::rate_limit::report::Report;
 use faultline_systems::text::grouped;
 use faultline_systems::{Lab, Value};
 
-use super::requests::{add_waiting, count, interval, new_rate};
+use super::requests::{add_waiting, count, exact, interval, new_rate};
 use super::{Finding, Runs, Topic};
 use crate::question::Changes;
 use crate::{Figures, Question};
@@ -60,7 +60,7 @@ impl Topic for RateLimiting {
             ("capacity", Value::Int(size)) => {
                 format!("a capacity of {}", grouped(size.unsigned_abs()))
             }
-            ("refill", Value::Float(rate)) => format!("a refill of {rate} a second"),
+            ("refill", Value::Float(rate)) => format!("a refill of {} a second", exact(rate)),
             ("key", Value::Choice("user")) => "a limit per user".to_owned(),
             ("key", _) => "one limit for everybody".to_owned(),
             ("bad_every", _) => format!("{} between greedy requests", number_text(value)),

@@ -3,7 +3,7 @@
 
 use faultline_sim::{Span, Time};
 use faultline_systems::Value;
-use faultline_systems::text::counted;
+use faultline_systems::text::{counted, grouped};
 
 use super::{Finding, Rank, Runs};
 use crate::Figures;
@@ -22,7 +22,14 @@ pub fn count(value: i64, singular: &str, plural: &str) -> String {
 /// Such as "1 request a second" or "0.5 requests a second".
 pub fn per_second(rate: f64) -> String {
     let noun = if rate == 1.0 { "request" } else { "requests" };
-    format!("{rate} {noun} a second")
+    format!("{} {noun} a second", exact(rate))
+}
+
+/// A rate as it was set, with thousands separators.
+pub fn exact(rate: f64) -> String {
+    let digits = rate.to_string();
+    let whole = digits.find('.').unwrap_or(digits.len());
+    grouped(rate as u64) + &digits[whole..]
 }
 
 /// The clause for a `rate` command.
@@ -149,5 +156,17 @@ impl crate::testing::Trial {
             "no {words:?} in {}",
             self.sentence
         );
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_rate_has_separators_and_keeps_its_decimals() {
+        assert_eq!(per_second(1.0), "1 request a second");
+        assert_eq!(per_second(1500.0), "1,500 requests a second");
+        assert_eq!([0.25, 10_000.5].map(exact), ["0.25", "10,000.5"]);
     }
 }

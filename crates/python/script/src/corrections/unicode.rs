@@ -79,12 +79,17 @@ pub fn is_cased(c: char) -> bool {
     c.is_lowercase() || c.is_uppercase() || is_titlecase(c)
 }
 
-/// Python's `isprintable`. Rust has the same definition, but exposes it only through what
-/// `escape_debug` escapes after a text's first character.
+/// Python's `isprintable`. What Rust's `escape_debug` escapes depends on the compiler's version.
 pub fn is_printable(c: char) -> bool {
-    if c.is_ascii() {
-        !c.is_ascii_control()
-    } else {
-        String::from_iter([' ', c]).escape_debug().eq([' ', c])
+    use GeneralCategory as Category;
+    match get_general_category(c) {
+        Category::SpaceSeparator => c == ' ',
+        Category::Control
+        | Category::Format
+        | Category::PrivateUse
+        | Category::Unassigned
+        | Category::LineSeparator
+        | Category::ParagraphSeparator => false,
+        _ => true,
     }
 }

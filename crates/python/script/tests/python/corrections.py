@@ -65,3 +65,11 @@ for data in [b"", b"a", b"abc", b"abcd"]:
             assert view.__getitem__(second).tolist() == list(wanted[second])
             view[second] = wanted[second]
             assert view.tobytes() == wanted
+
+# Combining marks, variation selectors and fillers are printable.
+for mark in "\u0301\u094d\u20e3\ufe0f\u3164\uff9e":
+    assert mark.isprintable()
+    assert repr("e" + mark) == f"'e{mark}'"
+for hidden in "\x7f\x85\xa0\xad\u0378\u200d\u2028\u2029\ue000":
+    assert not hidden.isprintable()
+    assert repr(hidden) == ascii(hidden)

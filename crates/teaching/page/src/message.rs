@@ -97,6 +97,7 @@ impl Message {
             Self::Intent(Intent::Seek(_) | Intent::Hold | Intent::Select(_) | Intent::Say(_)) => {
                 false
             }
+            Self::Press(Press::Play | Press::SlowMotion | Press::Theme) => false,
             Self::Press(_)
             | Self::SpeakerPress(_)
             | Self::Intent(_)

@@ -1,6 +1,8 @@
 //! Moving the yellow key round the hash ring.
 
+use faultline_page::Message;
 use faultline_page::intent::Intent;
+use faultline_page::keys::Press;
 use faultline_page::playback::HasPlayback as _;
 use faultline_view::display::Rect;
 use faultline_view::mechanism::ring_key::{KeyMove, LOCATE};
@@ -53,4 +55,11 @@ fn a_typed_key_stays_until_a_command_picks_another() {
 
     tab.choose("lookup key_42").seek(5_010);
     assert_says(picture(&tab), "The key key_42 walks");
+}
+
+#[test]
+fn only_a_key_that_may_leave_the_run_waits_for_the_other_pictures() {
+    let waits = |press| Message::Press(press).may_change_run();
+    assert!(waits(Press::Onward) && waits(Press::Undo));
+    assert!(!waits(Press::Play) && !waits(Press::SlowMotion) && !waits(Press::Theme));
 }

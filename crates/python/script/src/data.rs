@@ -34,7 +34,10 @@ pub fn value(datum: &Datum, realm: &Realm, vm: &VirtualMachine) -> PyResult {
         Datum::Int(int) => vm.new_pyobj(*int),
         Datum::Large(bytes) => vm.new_pyobj(BigInt::from_bytes_be(Sign::Plus, bytes)),
         Datum::Float(float) => vm.new_pyobj(*float),
-        Datum::Text(text) => vm.new_pyobj(text.as_str()),
+        Datum::Text(text) => match &mut *realm.strings.borrow_mut() {
+            Some(strings) => strings.get(text, vm),
+            None => vm.new_pyobj(text.as_str()),
+        },
         Datum::List(items) => vm
             .ctx
             .new_list(items.iter().map(nested).collect::<PyResult<_>>()?)

@@ -69,6 +69,7 @@ mod record;
 mod runaway;
 mod slips;
 mod stack;
+mod string_table;
 mod system;
 mod text;
 pub mod trace;

@@ -15,6 +15,7 @@ use rustpython_vm::{PyResult, VirtualMachine};
 
 use crate::data;
 use crate::realm::Realm;
+use crate::string_table::StringTable;
 use crate::vm::import;
 
 /// Why a program is run.
@@ -66,6 +67,9 @@ impl Hosting {
             realm.globals.clone()
         };
         let is_observer = node == Some(ProtocolRun::OBSERVER);
+        realm
+            .strings
+            .replace(is_observer.then(StringTable::default));
         let has_imported = realm.modules.contains_key(import::PROTOCOL, vm);
         let module = import::load("_protocol", realm, vm)?;
         let functions = vm.call_method(&module, "install", (program, is_observer, has_imported))?;

@@ -14,6 +14,7 @@ use rustpython_vm::builtins::PyDictRef;
 use rustpython_vm::{PyObjectRef, PyResult, VirtualMachine};
 
 use crate::loaded::Shared;
+use crate::string_table::StringTable;
 use crate::trace::hooks;
 use crate::vm::identity::Ids;
 use crate::{meter, vm};
@@ -46,6 +47,8 @@ pub struct Realm {
     pub kept: RefCell<LiteMap<&'static str, Kept>>,
     /// The memory that the tracer's probes take, which is not counted as the program's.
     pub probe_bytes: Cell<isize>,
+    /// Only a protocol's observer has one, because it keeps every event.
+    pub strings: RefCell<Option<StringTable>>,
 }
 
 thread_local! {
@@ -72,6 +75,7 @@ impl Realm {
             effects: RefCell::default(),
             kept: RefCell::default(),
             probe_bytes: Cell::new(0),
+            strings: RefCell::default(),
         })
     }
 
@@ -96,7 +100,7 @@ impl Realm {
             self.modules.clear();
             self.builtins.clear();
             self.kept.take().values().for_each(|kept| kept.dict.clear());
-            drop((self.ids.take(), self.functions.take()));
+            drop((self.ids.take(), self.functions.take(), self.strings.take()));
         });
     }
 }

@@ -168,9 +168,6 @@ class Cluster(_Queries):
         self._indexes: dict[object, tuple[list[Event], list[int]]] = {}
         self._folds: dict[object, _Fold] = {}
         self._sends: dict[str, dict[int, Event]] = {}
-        # One copy of each name and each tuple of field names. The host makes
-        # new strings for every event, and the history would keep them all.
-        self._shared: dict[Any, Any] = {}
         # Losses become events only if somebody asks.
         self._losses: list[tuple[float, int, list[Any]]] = []
         # Each event's true vector clock, computed only if somebody asks.
@@ -296,12 +293,10 @@ class Cluster(_Queries):
         return fold.value
 
     def _new(self, node: str, kind: str, fields: dict[str, Any]) -> Event:
-        share, names = self._shared.setdefault, tuple(fields)
         event = Event()
-        event.__dict__ = dict.fromkeys(share(names, names))
-        event.__dict__.update(fields)
+        event.__dict__ = fields
         event.index, event.time = len(self._history), self._now
-        event.node, event.kind = share(node, node), share(kind, kind)
+        event.node, event.kind = node, kind
         self._fresh.append(event)
         return event
 
@@ -321,10 +316,7 @@ class Cluster(_Queries):
     def _add_message(
         self, node: str, kind: str, fields: Any, other: str, serial: int
     ) -> None:
-        share = self._shared.setdefault
-        fields["type"] = share(fields["type"], fields["type"])
         event = self._add(node, kind, fields)
-        fields, node, other = event.__dict__, event.node, share(other, other)
         self._file((kind, fields["type"]), event)
         if kind == "send":
             fields["src"], fields["dest"] = node, other
@@ -332,6 +324,8 @@ class Cluster(_Queries):
         else:
             fields["src"], fields["dest"] = other, node
             fields["cause"] = self._sends[other][serial]
+        # A dictionary that has grown has spare room, and its copy has none.
+        event.__dict__ = fields.copy()
 
     def _update(
         self, name: str, status: str, incarnation: int, state: Any, disk: Any
